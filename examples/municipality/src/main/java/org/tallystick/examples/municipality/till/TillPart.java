@@ -1,12 +1,43 @@
 package org.tallystick.examples.municipality.till;
 
+import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.till.SalesOperations.DayTotals;
+import org.tallystick.examples.municipality.till.SalesOperations.HeldPayments;
+import org.tallystick.examples.municipality.till.SalesOperations.ListMovements;
+import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
+import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
+import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
 
-/** What this package adds to the application. */
+/** Paying at a till, and a shop's books. {@code docs/paying.md} describes it. */
 public final class TillPart {
+    private static final String PAYMENTS = "ledger_entitlement_payments";
+
     private TillPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers the operations, which only the town's own node has. */
+    public static void install(Town town, Application.Definition application) {
+        if (!town.isOperator()) {
+            return;
+        }
+        new CheckoutDesk(town).install(application);
+
+        application.index(PAYMENTS, "sale_payee", "sale_serial desc");
+        application.index(PAYMENTS, "sale_payee", "sale_day");
+        application.index(PAYMENTS, "booking");
+        application.index("ledger_entitlement_rights", "scheme_name");
+
+        Access shops = town.shops();
+        ShopSales sales = new ShopSales(town);
+        ShopMovements movements = new ShopMovements(town);
+        application.read(ShowSale.class, shops, (wish, request) -> sales.show(request.caller(), wish.payment()));
+        application.read(ListSales.class, shops, (wish, request) -> sales.list(request.caller(), wish));
+        application.read(DayTotals.class, shops, (wish, request) -> sales.totals(request.caller(), wish));
+        application.read(ListMovements.class, shops, (wish, request) -> movements.list(request.caller(), wish));
+
+        PaymentReview review = new PaymentReview(town);
+        application.read(HeldPayments.class, Town.OFFICERS, (wish, request) -> review.held());
+        application.write(ReviewPayment.class, Town.OFFICERS, review::review);
+    }
 }

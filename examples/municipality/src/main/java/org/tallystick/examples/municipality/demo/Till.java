@@ -1,0 +1,118 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AwaitHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillView;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
+/**
+ * Does over HTTP what a shop's till does. Safe for use by several threads; keep one for each shop. Methods throw
+ * {@link OperationRejectedException} with the reason of the service or of the contract.
+ */
+public final class Till {
+    static final ContractCodec ENTITLEMENT = new Entitlement().codec();
+
+    /** A restart of the town's node ends all checkouts, and the customer then shows a new code. */
+    private static final int MAX_SCANS = 3;
+
+    private static final Set<String> WORTH_ANOTHER_SCAN = Set.of("NotShowing", "HolderDeclined");
+
+    /** A sale that the ledger has. */
+    public record BookedSale(PaymentId payment, Booking booking) {}
+
+    private final ApplicationClient client;
+    private final Product product;
+
+    /** With the key and the trade of a shop. */
+    public Till(MadeUpTown town, Signer key, Trade trade) {
+        this.client = town.client(key);
+        this.product = trade.product();
+    }
+
+    /** For other operations. */
+    public ApplicationClient client() {
+        return client;
+    }
+
+    /**
+     * A whole sale, to which the holder agrees. It leaves out the two requests that only serve a screen: {@code ScanPhone}, since
+     * the scheme is known, and {@code EndCheckout}.
+     */
+    public BookedSale pay(PayingPhone phone, Scheme scheme, Quantity amount) {
+        return book(sale(consent(phone, scheme, amount)));
+    }
+
+    /** The part of {@link #pay} up to the holder's pass. */
+    public Signed<Pass> consent(PayingPhone phone, Scheme scheme, Quantity amount) {
+        for (int scan = 1; ; scan++) {
+            try {
+                PhoneView shown = phone.show();
+                client.call(new AskHolder(shown.code(), scheme, amount));
+                phone.agree(shown, phone.awaitQuestion(shown), amount);
+                return awaitAnswer(shown.code()).orElseThrow(() -> Operation.refusal("HolderDeclined"));
+            } catch (OperationRejectedException e) {
+                if (scan == MAX_SCANS || !WORTH_ANOTHER_SCAN.contains(e.getMessage())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Waits for the holder's pass; empty if the holder refuses or leaves. */
+    public Optional<Signed<Pass>> awaitAnswer(String code) {
+        TillView view;
+        do {
+            view = client.call(new AwaitHolder(code));
+        } while (view.stage() == Stage.ASKED);
+        return view.pass();
+    }
+
+    /** The sale of exactly a pass's amount, now. */
+    public Pay sale(Signed<Pass> pass) {
+        return new Pay(pass, Optional.empty(), product, pass.statement().amount(), Optional.empty());
+    }
+
+    /** A sale with a coupon or an offline code, as the outbox keeps it. */
+    public Pay sale(Signed<Pass> pass, Quantity amount, Instant soldAt) {
+        return new Pay(pass, Optional.empty(), product, amount, Optional.of(soldAt.truncatedTo(ChronoUnit.MILLIS)));
+    }
+
+    /** Sends any sale as the shop's own transaction. */
+    public BookedSale book(Pay sale) {
+        return new BookedSale(
+                sale.id(),
+                Booking.valueOf(client.transact(ENTITLEMENT, sale).orElseThrow().toString()));
+    }
+
+    /** Gives back all or part of a sale. */
+    public void refund(PaymentId payment, Quantity amount) {
+        send(new Refund(payment, amount));
+    }
+
+    /** Sends any call of the contract as the shop's own transaction. */
+    public void send(Call<Void> call) {
+        client.transact(ENTITLEMENT, call);
+    }
+}

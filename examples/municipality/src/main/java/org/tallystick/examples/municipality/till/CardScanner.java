@@ -1,0 +1,97 @@
+package org.tallystick.examples.municipality.till;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.PaymentRecords.AtTill;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScanOf;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.till.CheckoutOperations.CardList;
+import org.tallystick.examples.municipality.till.CheckoutOperations.UsableCard;
+import org.tallystick.model.AccountId;
+
+/** Tells a shop which cards can pay there. Nothing that it answers depends on what a holder has left. Blocks. */
+record CardScanner(Town town) {
+    private static final int LISTED_DIGITS = 20;
+
+    /** They tell least, so any other card's reason is given first. */
+    private static final List<String> VAGUE_REASONS = List.of("NotAdmitted", "NoRight");
+
+    /** At least one; else the refusal has the contract's reason. */
+    List<UsableCard> scan(AccountId shop, List<AccountId> cards) {
+        List<UsableCard> usable = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        for (AccountId card : cards.stream().distinct().toList()) {
+            try {
+                AtTill found =
+                        town.kit().query(new ScanOf(card, shop, town.kit().now()));
+                SchemeView view = town.schemes().get(found.scheme());
+                Rules rules = view.plan().terms().rules();
+                usable.add(new UsableCard(
+                        card,
+                        view.scheme(),
+                        view.offer().title(),
+                        rules.measure(),
+                        rules.price().units(),
+                        found.value()));
+            } catch (RevertedException e) {
+                reasons.add(e.code());
+            }
+        }
+        Operation.require(
+                !usable.isEmpty(),
+                reasons.stream()
+                        .min(Comparator.comparing(VAGUE_REASONS::indexOf))
+                        .orElse("NotACodeForPaying"));
+        return usable;
+    }
+
+    CardList schemeOfCoupon(AccountId coupon) {
+        Card card = town.kit()
+                .query(new CardOf(coupon))
+                .filter(found -> found.medium() == Medium.COUPON)
+                .orElseThrow(() -> Operation.refusal("NotACodeForPaying"));
+        return listOf(town.schemes().get(town.right(card.right()).scheme()), List.of());
+    }
+
+    List<CardList> workingCards(AccountId shop) {
+        if (town.kit().query(new ShopOf(town.id(), shop)).suspended()) {
+            return List.of();
+        }
+        return town.schemes().running().stream()
+                .filter(view ->
+                        view.plan().state() == State.ACTIVE && !town.today().isBefore(view.first()))
+                .filter(view ->
+                        town.kit().query(new AdmissionOf(view.scheme(), shop)).takesPart())
+                .map(view -> listOf(view, cardsOf(view.scheme())))
+                .toList();
+    }
+
+    private List<String> cardsOf(Scheme scheme) {
+        String sql = """
+                select c.account from ledger_entitlement_rights r join ledger_entitlement_cards c on c.right_ = r.account
+                where r.scheme_name = ? and not r.blocked and c.state = 'ACTIVE' and c.medium <> 'CARD' order by c.account""";
+        return town.kit().lists().select(sql, row -> row.getString(1).substring(0, LISTED_DIGITS), scheme.name());
+    }
+
+    private static CardList listOf(SchemeView view, List<String> cards) {
+        Rules rules = view.plan().terms().rules();
+        return new CardList(
+                view.scheme(),
+                view.offer().title(),
+                rules.measure(),
+                rules.price().units(),
+                cards);
+    }
+}

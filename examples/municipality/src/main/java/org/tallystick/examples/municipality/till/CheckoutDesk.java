@@ -1,0 +1,177 @@
+package org.tallystick.examples.municipality.till;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Decline;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AnswerTill;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AwaitHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.EndCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.OpenCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanCards;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanPhone;
+import org.tallystick.examples.municipality.till.CheckoutOperations.SchemeOfCoupon;
+import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.UsableCard;
+import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WatchCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards;
+import org.tallystick.model.AccountId;
+
+/** Carries a till's question to a phone, and the answer back. It reads no list and files nothing. Safe for use by several threads. */
+final class CheckoutDesk {
+    /** The service pays for each with its quota. */
+    private static final int VOIDS_A_DAY = 20;
+
+    /** The numbers of passes are exact in JavaScript. */
+    private static final long NUMBER_MASK = (1L << 52) - 1;
+
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
+
+    private final Town town;
+    private final CardScanner scanner;
+    private final Checkouts checkouts = new Checkouts();
+    private final Tries voids = new Tries(VOIDS_A_DAY, Duration.ofDays(1));
+
+    CheckoutDesk(Town town) {
+        this.town = town;
+        this.scanner = new CardScanner(town);
+    }
+
+    void install(Application.Definition application) {
+        Access holders = town.holders();
+        application.write(OpenCheckout.class, holders, this::open);
+        application.readLater(WatchCheckout.class, holders, this::watch);
+        application.act(AnswerTill.class, holders, this::answer);
+        application.write(VoidPass.class, holders, this::voidPass);
+
+        Access shops = town.shops();
+        application.read(
+                ScanPhone.class,
+                shops,
+                (scan, request) -> scanner.scan(
+                        request.caller(),
+                        checkouts.shownTo(request.caller(), scan.code(), now()).cards()));
+        application.read(ScanCards.class, shops, (scan, request) -> scanner.scan(request.caller(), scan.cards()));
+        application.read(SchemeOfCoupon.class, shops, (wish, request) -> scanner.schemeOfCoupon(wish.coupon()));
+        application.read(WorkingCards.class, shops, (list, request) -> scanner.workingCards(request.caller()));
+        application.act(AskHolder.class, shops, this::ask);
+        application.readLater(AwaitHolder.class, shops, this::awaitHolder);
+        application.act(EndCheckout.class, shops, this::end);
+
+        application.every(SWEEP_INTERVAL, clerk -> {
+            checkouts.sweep(now());
+            voids.sweep(now());
+        });
+    }
+
+    /** A phone that names the key of another learns nothing by it, and cannot sign for it. */
+    private PhoneView open(OpenCheckout open, Request request) {
+        Operation.require(!open.cards().isEmpty(), "NothingToDo");
+        checkouts.lastOf(request.caller()).ifPresent(this::lookAtLedger);
+        return checkouts.open(request.caller(), open.cards(), now()).phoneView();
+    }
+
+    private CompletableFuture<PhoneView> watch(WatchCheckout watch, Request request) {
+        PhoneCheckout checkout = checkouts.ofPhone(request.caller(), watch.code(), now());
+        lookAtLedger(checkout);
+        return checkout.watch(watch.seen(), now());
+    }
+
+    private void answer(AnswerTill answer, Request request) {
+        PhoneCheckout checkout = checkouts.ofPhone(request.caller(), answer.code(), now());
+        answer.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
+    }
+
+    private Optional<Booking> voidPass(VoidPass wish, WriteRequest request) {
+        Signed<Instruction> decline = wish.decline();
+        Operation.require(decline.statement().deed() instanceof Decline, "NotAllowed");
+        PaymentId id = new PaymentId(decline.signer(), decline.statement().number());
+        AccountId right = town.households()
+                .phoneCard(request.caller())
+                .map(Card::right)
+                .orElseThrow(() -> Operation.refusal("NotAllowed"));
+        Operation.require(voids.take(right, now()), "TooManyVoids");
+        try {
+            request.call(new Relay(decline));
+        } catch (RevertedException e) {
+            if (bookingOf(id).isEmpty()) {
+                throw e;
+            }
+        }
+        Optional<Booking> booking = bookingOf(id);
+        checkouts
+                .lastOf(request.caller())
+                .filter(checkout -> checkout.openPayment().equals(Optional.of(id)))
+                .ifPresent(checkout -> checkout.settle(booking));
+        return booking;
+    }
+
+    private void ask(AskHolder ask, Request request) {
+        AccountId shop = request.caller();
+        PhoneCheckout checkout = checkouts.shownTo(shop, ask.code(), now());
+        UsableCard card = scanner.scan(shop, checkout.cards()).stream()
+                .filter(usable -> usable.scheme().equals(ask.scheme()))
+                .findFirst()
+                .orElseThrow(() -> Operation.refusal("NotACodeForPaying"));
+        Operation.require(
+                ask.amount().measure() == card.measure()
+                        && !ask.amount().units().isZero(),
+                "BadAmount");
+        Business business = town.shop(shop)
+                .orElseThrow(() -> Operation.refusal("NotAllowed"))
+                .value();
+        long number = Secrets.random().word(0) & NUMBER_MASK;
+        checkout.ask(new TillQuestion(
+                shop, business.name(), business.address(), card.card(), ask.scheme(), ask.amount(), number));
+    }
+
+    private CompletableFuture<TillView> awaitHolder(AwaitHolder await, Request request) {
+        return checkouts
+                .askedBy(request.caller(), await.code())
+                .map(PhoneCheckout::awaitAnswer)
+                .orElseGet(() -> CompletableFuture.completedFuture(new TillView(Stage.ENDED, Optional.empty())));
+    }
+
+    private void end(EndCheckout end, Request request) {
+        checkouts.askedBy(request.caller(), end.code()).ifPresent(checkout -> {
+            lookAtLedger(checkout);
+            checkout.abandon();
+        });
+    }
+
+    /** Only the ledger says that something is paid, never the till. */
+    private void lookAtLedger(PhoneCheckout checkout) {
+        checkout.openPayment().flatMap(this::bookingOf).ifPresent(booking -> checkout.settle(Optional.of(booking)));
+    }
+
+    private Optional<Booking> bookingOf(PaymentId id) {
+        return town.kit().query(new PaymentOf(id)).map(Payment::booking);
+    }
+
+    private Instant now() {
+        return town.kit().now();
+    }
+}

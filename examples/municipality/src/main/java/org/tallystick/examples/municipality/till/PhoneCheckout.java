@@ -1,0 +1,177 @@
+package org.tallystick.examples.municipality.till;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillView;
+import org.tallystick.model.AccountId;
+
+/**
+ * One code on one phone. It takes one question and one answer, so a shop can neither change an amount under the holder's finger nor
+ * ask again after a no. Safe for use by several threads; never blocks.
+ */
+final class PhoneCheckout {
+    /** Well within the gateway's timeout. */
+    static final Duration LONG_POLL = Duration.ofSeconds(4);
+
+    /** How long a code works after its phone was last heard of. */
+    static final Duration SILENCE = Duration.ofMinutes(2);
+
+    /** The contract takes no exact pass that is valid for longer. */
+    static final Duration LONGEST_PASS = Duration.ofMinutes(15);
+
+    private static final int MAX_CONTRACT_NAME = 64;
+
+    private final String code;
+    private final String digits;
+    private final List<AccountId> cards;
+
+    private Stage stage = Stage.SHOWING;
+    private Instant until;
+    private Optional<TillQuestion> question = Optional.empty();
+    private Optional<Signed<Pass>> pass = Optional.empty();
+    private Optional<Booking> booking = Optional.empty();
+
+    // Each side has one poll at a time, and its next one ends that.
+    private CompletableFuture<Void> phoneWaits = new CompletableFuture<>();
+    private CompletableFuture<Void> tillWaits = new CompletableFuture<>();
+
+    PhoneCheckout(String code, String digits, List<AccountId> cards, Instant now) {
+        this.code = code;
+        this.digits = digits;
+        this.cards = List.copyOf(cards);
+        this.until = now.plus(SILENCE);
+    }
+
+    List<String> codes() {
+        return List.of(code, digits);
+    }
+
+    List<AccountId> cards() {
+        return cards;
+    }
+
+    synchronized boolean isShowing() {
+        return stage == Stage.SHOWING;
+    }
+
+    synchronized boolean isAskedBy(AccountId shop) {
+        return question.filter(asked -> asked.shop().equals(shop)).isPresent();
+    }
+
+    synchronized boolean hasLapsed(Instant now) {
+        return now.isAfter(until);
+    }
+
+    /** The payment that the shop can still make with the holder's pass. */
+    synchronized Optional<PaymentId> openPayment() {
+        boolean isOpen = stage == Stage.AGREED || stage == Stage.ABANDONED;
+        return question.filter(asked -> isOpen).map(TillQuestion::payment);
+    }
+
+    synchronized void ask(TillQuestion asked) {
+        Operation.require(stage == Stage.SHOWING, "NotShowing");
+        question = Optional.of(asked);
+        moveTo(Stage.ASKED);
+    }
+
+    /** The ledger checks the signature. */
+    synchronized void agree(Signed<Pass> signed, Instant now) {
+        Operation.require(stage == Stage.ASKED, "QuestionGone");
+        Operation.require(answers(signed, question.orElseThrow()), "NotThePassAskedFor");
+        Instant end = signed.statement().validUntil();
+        Operation.require(end.isAfter(now) && !end.isAfter(now.plus(LONGEST_PASS)), "RequestExpired");
+        pass = Optional.of(signed);
+        until = end;
+        moveTo(Stage.AGREED);
+    }
+
+    private static boolean answers(Signed<Pass> signed, TillQuestion asked) {
+        Pass terms = signed.statement();
+        return signed.signer().equals(asked.card())
+                && signed.signatures().size() == 1
+                && signed.contract().length() <= MAX_CONTRACT_NAME
+                && terms.mode() == Mode.EXACT
+                && terms.number() == asked.number()
+                && terms.submitter().equals(Optional.of(asked.shop()))
+                && terms.amount().measure() == asked.amount().measure()
+                && terms.amount().units().units() <= asked.amount().units().units();
+    }
+
+    /** Ends it, unless the holder has signed. */
+    synchronized void end() {
+        if (pass.isEmpty()) {
+            moveTo(Stage.ENDED);
+        }
+    }
+
+    /** The till gives up. */
+    synchronized void abandon() {
+        end();
+        if (stage == Stage.AGREED) {
+            moveTo(Stage.ABANDONED);
+        }
+    }
+
+    /** The ledger has used up the number of the pass: with a payment, or without. */
+    synchronized void settle(Optional<Booking> outcome) {
+        if (openPayment().isPresent()) {
+            booking = outcome;
+            moveTo(outcome.isPresent() ? Stage.BOOKED : Stage.ENDED);
+        }
+    }
+
+    private void moveTo(Stage next) {
+        stage = next;
+        phoneWaits.complete(null);
+        tillWaits.complete(null);
+    }
+
+    synchronized PhoneView phoneView() {
+        return new PhoneView(
+                code,
+                digits,
+                stage,
+                question,
+                pass.map(signed -> signed.statement().amount()),
+                booking);
+    }
+
+    private synchronized TillView tillView() {
+        return new TillView(stage, stage == Stage.ENDED ? Optional.empty() : pass);
+    }
+
+    /** The phone's view, once the stage is another or the poll is over. Keeps the code alive. */
+    synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now) {
+        if (pass.isEmpty()) {
+            until = now.plus(SILENCE);
+        }
+        phoneWaits = nextPoll(phoneWaits, stage == seen);
+        return phoneWaits.thenApply(woken -> phoneView());
+    }
+
+    /** The till's view, once the holder has answered or the poll is over. */
+    synchronized CompletableFuture<TillView> awaitAnswer() {
+        tillWaits = nextPoll(tillWaits, stage == Stage.ASKED);
+        return tillWaits.thenApply(woken -> tillView());
+    }
+
+    private static CompletableFuture<Void> nextPoll(CompletableFuture<Void> earlier, boolean mustWait) {
+        earlier.complete(null);
+        return mustWait
+                ? new CompletableFuture<Void>().completeOnTimeout(null, LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
+                : CompletableFuture.completedFuture(null);
+    }
+}

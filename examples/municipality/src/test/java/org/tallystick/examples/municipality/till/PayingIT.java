@@ -1,0 +1,291 @@
+package org.tallystick.examples.municipality.till;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PayingPhone;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.EndCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.OpenCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanPhone;
+import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
+import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WatchCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards;
+import org.tallystick.examples.municipality.till.SalesOperations.DayTotals;
+import org.tallystick.examples.municipality.till.SalesOperations.HeldPayments;
+import org.tallystick.examples.municipality.till.SalesOperations.ListMovements;
+import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
+import org.tallystick.examples.municipality.till.SalesOperations.Movement;
+import org.tallystick.examples.municipality.till.SalesOperations.MovementKind;
+import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
+import org.tallystick.examples.municipality.till.SalesOperations.SaleLine;
+import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.AccountId;
+
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PayingIT {
+    private final MadeUpTown town = SharedTown.get();
+
+    private Scheme budget;
+    private Scheme paced;
+    private Till shop;
+    private Till other;
+
+    private record Customer(AccountId right, PayingPhone phone) {}
+
+    /** The second scheme has the usual pauses between payments, and only the first shop. */
+    @BeforeAll
+    void openShops() {
+        budget = SchemeDesk.create(town, SchemeDesk.budget("Kassa"));
+        LocalDate today = town.today();
+        paced = town.carryOut(new CreateScheme(
+                        SchemeDesk.uses("Tempo"), today, today.plusYears(1), 1_000_000, 450, false, true))
+                .scheme();
+        shop = till(Trade.BICYCLES, budget, paced);
+        other = till(Trade.TOYS, budget);
+    }
+
+    private Till till(Trade trade, Scheme... schemes) {
+        return new Till(town, Shopkeepers.admitted(town, trade, schemes), trade);
+    }
+
+    private Customer customer(Scheme scheme) {
+        Resident resident = Residents.household(town, scheme);
+        return new Customer(resident.right(scheme), new PayingPhone(town, Residents.activate(town, resident, scheme)));
+    }
+
+    private long left(Customer customer) {
+        return town.query(new RightOf(customer.right()))
+                .orElseThrow()
+                .budget()
+                .left()
+                .units();
+    }
+
+    private static void refused(String reason, ThrowingCallable attempt) {
+        assertThatThrownBy(attempt)
+                .isInstanceOf(OperationRejectedException.class)
+                .hasMessage(reason);
+    }
+
+    private static Quantity cents(long cents) {
+        return Quantity.cents(cents);
+    }
+
+    @Test
+    void aShopGetsNoMoreThanTheHolderSignedAndOnlyOnce() {
+        Customer customer = customer(budget);
+        Signed<Pass> pass = shop.consent(customer.phone(), budget, cents(500));
+        Product bicycles = Trade.BICYCLES.product();
+        Signed<Pass> forged =
+                new Entitlement().codec().sign(pass.ledger(), pass.statement(), pass.signer(), town.key("forger"));
+
+        for (long amount : List.of(499, 501, 30_001)) {
+            refused(
+                    "OtherAmount",
+                    () -> shop.book(new Pay(pass, Optional.empty(), bicycles, cents(amount), Optional.empty())));
+        }
+        refused("StatementRejected", () -> shop.book(shop.sale(forged)));
+        refused("StatementRejected", () -> other.book(other.sale(pass)));
+        refused("NotAdmitted", () -> shop.book(other.sale(pass))); // what the money is for
+        assertThat(shop.book(shop.sale(pass)).booking()).isEqualTo(Booking.PAID);
+        refused("AlreadyBooked", () -> shop.book(shop.sale(pass)));
+
+        assertThat(left(customer)).isEqualTo(29_500);
+        refused(
+                "NotFound",
+                () -> other.client().call(new ShowSale(shop.sale(pass).id())));
+    }
+
+    @Test
+    void aParentWhoRefusesAndLeavesLeavesTheShopNothing() {
+        Customer customer = customer(budget);
+        PayingPhone phone = customer.phone();
+        PhoneView shown = phone.show();
+        assertThat(shop.client().call(new ScanPhone(shown.digits())))
+                .singleElement()
+                .satisfies(card -> {
+                    assertThat(card.title()).isEqualTo("Kassa");
+                    assertThat(card.value()).isEmpty();
+                });
+
+        shop.client().call(new AskHolder(shown.code(), budget, cents(8_000)));
+        assertThat(phone.awaitQuestion(shown).shopName()).isEqualTo(nameOf(shop));
+        refused("NotShowing", () -> other.client().call(new AskHolder(shown.digits(), budget, cents(5))));
+        assertThat(other.awaitAnswer(shown.code())).isEmpty();
+        phone.refuse(shown);
+
+        assertThat(shop.awaitAnswer(shown.code())).isEmpty();
+        refused("NotShowing", () -> shop.client().call(new AskHolder(shown.code(), budget, cents(5_000))));
+        refused("NotShowing", () -> shop.client().call(new AskHolder(shown.digits(), budget, cents(5_000))));
+        assertThat(left(customer)).isEqualTo(30_000);
+
+        PhoneView again = phone.show(); // an amount above the balance looks like any other to the shop
+        shop.client().call(new AskHolder(again.code(), budget, cents(99_000)));
+        phone.agree(again, phone.awaitQuestion(again), cents(12_000));
+        shop.book(shop.sale(shop.awaitAnswer(again.code()).orElseThrow()));
+        assertThat(phone.client()
+                        .call(new WatchCheckout(again.code(), Stage.AGREED))
+                        .booking())
+                .contains(Booking.PAID);
+        assertThat(left(customer)).isEqualTo(18_000);
+    }
+
+    private String nameOf(Till till) {
+        return town.officer(0)
+                .call(new KitOperations.AccountNames(List.of(till.client().account())))
+                .get(0)
+                .name();
+    }
+
+    @Test
+    void aShopThatSaysItFailedCannotKeepThePassAndAnOfflineCodeIsCappedAndVoidable() {
+        Customer customer = customer(budget);
+        PayingPhone phone = customer.phone();
+        Signed<Pass> kept = shop.consent(phone, budget, cents(8_000));
+        PhoneView waiting = phone.client().call(new OpenCheckout(List.of(kept.signer())));
+        shop.client().call(new EndCheckout(waiting.code()));
+        assertThat(phone.client()
+                        .call(new WatchCheckout(waiting.code(), Stage.AGREED))
+                        .stage())
+                .isEqualTo(Stage.ABANDONED);
+        assertThat(phone.voidPass(kept.statement().number())).isEmpty();
+        refused("StatementRejected", () -> shop.book(shop.sale(kept)));
+
+        Signed<Pass> offline = phone.offlineCode(cents(2_000));
+        refused("OtherAmount", () -> shop.book(shop.sale(offline, cents(2_001), town.now())));
+        refused(
+                "TooLate",
+                () -> shop.book(shop.sale(offline, cents(1_500), town.now().plus(Duration.ofDays(1)))));
+        shop.book(shop.sale(offline, cents(1_500), town.now()));
+        assertThat(phone.voidPass(offline.statement().number())).contains(Booking.PAID);
+
+        Signed<Pass> voided = phone.offlineCode(cents(2_000));
+        phone.voidPass(voided.statement().number());
+        refused("StatementRejected", () -> shop.book(shop.sale(voided, cents(100), town.now())));
+        assertThat(left(customer)).isEqualTo(28_500);
+
+        Instruction claim = new Instruction(
+                new ReportLost(kept.signer()), 5, town.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS));
+        refused("NotAllowed", () -> phone.client().call(new VoidPass(phone.sign(claim))));
+        refused("NotAllowed", () -> phone.client().call(new ScanPhone("12345678")));
+        refused("NotAllowed", () -> shop.client().call(new OpenCheckout(List.of(kept.signer()))));
+    }
+
+    @Test
+    void aQuickSecondPaymentIsHeldForAnOfficer() {
+        Customer customer = customer(paced);
+        PayingPhone phone = customer.phone();
+        refused(
+                "NotAdmitted",
+                () -> other.client().call(new ScanPhone(phone.show().code())));
+        Till.BookedSale first = shop.pay(phone, paced, Quantity.uses(1));
+
+        // The ledger's clock also runs by itself, so on a slow machine a payment can miss the 15 seconds.
+        List<Till.BookedSale> held = Stream.generate(() -> {
+                    town.advance(Duration.ofSeconds(5));
+                    return shop.pay(phone, paced, Quantity.uses(1));
+                })
+                .filter(receipt -> receipt.booking() == Booking.HELD)
+                .limit(2)
+                .toList();
+
+        ApplicationClient officer = town.officer(0);
+        assertThat(officer.call(new HeldPayments()))
+                .filteredOn(payment ->
+                        payment.held().sale().payment().equals(held.get(0).payment()))
+                .singleElement()
+                .satisfies(payment -> assertThat(payment.previous()).isPresent());
+        refused(
+                "NotAllowed",
+                () -> shop.client().call(new ReviewPayment(held.get(0).payment(), true)));
+        long before = left(customer);
+        assertThat(officer.call(new ReviewPayment(held.get(0).payment(), true))).isEqualTo(Booking.PAID);
+        assertThat(officer.call(new ReviewPayment(held.get(1).payment(), false)))
+                .isEqualTo(Booking.CANCELLED);
+        refused("NoLongerHeld", () -> officer.call(new ReviewPayment(first.payment(), false)));
+        assertThat(left(customer)).isEqualTo(before + 450);
+    }
+
+    @Test
+    void aShopHasNumberedSalesDayTotalsAndAnExportThatAddsUp() {
+        Till till = till(Trade.CLOTHES, budget);
+        PayingPhone phone = customer(budget).phone();
+        LocalDate first = town.today();
+        Till.BookedSale coat = till.pay(phone, budget, cents(7_000));
+        till.pay(phone, budget, cents(1_250));
+        till.refund(coat.payment(), cents(2_000));
+        LocalDate last = town.today().plusDays(1);
+        ApplicationClient client = till.client();
+
+        assertThat(client.call(new ListSales(Optional.empty(), Optional.empty()))
+                        .sales())
+                .extracting(SaleLine::serial, SaleLine::amount, SaleLine::refunded)
+                .containsExactly(tuple(2L, cents(1_250), 0L), tuple(1L, cents(7_000), 2_000L));
+        assertThat(client.call(new ListSales(Optional.empty(), Optional.of(2L))).sales())
+                .hasSize(1);
+        assertThat(client.call(new ListSales(Optional.of(last), Optional.empty()))
+                        .sales())
+                .isEmpty();
+        assertThat(client.call(new DayTotals(first, last)).stream()
+                        .mapToLong(day -> day.paid() - day.refunded())
+                        .sum())
+                .isEqualTo(6_250);
+        assertThat(client.call(new ListMovements(first, last, 0)).movements())
+                .extracting(Movement::kind, Movement::number, Movement::cents)
+                .containsExactlyInAnyOrder(
+                        tuple(MovementKind.SALE, 1L, 7_000L),
+                        tuple(MovementKind.SALE, 2L, 1_250L),
+                        tuple(MovementKind.REFUND, 1L, -2_000L));
+        assertThat(client.call(new ListMovements(last, last, 0)).opening())
+                .isEqualTo(town.query(new BalanceOf(new Payee(budget, client.account())))
+                        .owed()
+                        .units());
+        refused("BadDays", () -> client.call(new DayTotals(last, first)));
+
+        assertThat(client.call(new WorkingCards()))
+                .singleElement()
+                .satisfies(list -> assertThat(list.cards())
+                        .contains(phone.client().account().hash().toHex().substring(0, 20)));
+    }
+}
