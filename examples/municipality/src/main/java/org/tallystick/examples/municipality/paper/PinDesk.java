@@ -146,7 +146,7 @@ record PinDesk(Town town) {
         Instant now = town.kit().now();
         boolean isForNow = pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
         Operation.require(
-                pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "WrongPass");
+                pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "BadCardPass");
         byte[] message = codec().message(town.kit().ledger().chainId(), pass, signed.signer())
                 .toArray();
         Operation.require(

@@ -1,0 +1,106 @@
+// The paper of one person at the officer's desk.
+/** @import { Child } from '../../parts.js' */
+/** @import { Quantity, SchemeName } from '../common/town.js' */
+/** @import { TillRight } from './new-paper.js' */
+/** @import { Paper } from './paper-list.js' */
+import { listSchemes } from '../common/town.js';
+import {
+  buttons,
+  card,
+  disclosure,
+  el,
+  form,
+  lines,
+  linkButton,
+  pathTo,
+  read,
+  refuse,
+  saveAndRedraw,
+} from '../kit/kit.js';
+import { cardForm, couponForm, quantityField, typedQuantity } from './new-paper.js';
+import { blockForm, isOpen, paperLine } from './paper-list.js';
+import { t } from './texts.js';
+
+/** @typedef {{id: string, scheme: SchemeName, free: Quantity, blocked: boolean, hasEnded: boolean}} Right */
+/** @typedef {{name: string, rights: Right[]}} Member */
+
+/**
+ * The link from a family's screen. The address names the person by a right.
+ * @param {{id: string}} family
+ * @param {Member} member
+ * @returns {Child}
+ */
+export function memberPart(family, { rights }) {
+  const path = pathTo('office/member-paper', { family: family.id, right: rights[0]?.id });
+  return rights.length > 0 && linkButton(path, t('member.title'));
+}
+
+/**
+ * @param {Record<string, string>} parameters
+ * @returns {Promise<Child>}
+ */
+export async function drawMemberPaper({ family, right }) {
+  /** @type {{members: Member[]}} */
+  const { members } = await read('ShowFamily', { id: family });
+  const member = members.find(({ rights }) => rights.some(({ id }) => id === right)) ?? refuse('NotFound');
+  /** @type {Paper[]} */
+  const paper = await read('ListPaper', { rights: member.rights.map(({ id }) => id) });
+  const rights = await rightsForTills(member);
+  return [
+    el('p', linkButton(pathTo('office/family', { id: family }), t('member.back'))),
+    el(
+      'div.halves',
+      card(member.name, lines(paper.map(officerLine), t('member.none')), blockForm(t('block.all'), paper)),
+      card(t('member.new'), rights.length > 0 ? newPaperForms(member, rights, paper) : el('p.soft', t('reason.NotForPaper'))),
+    ),
+  ];
+}
+
+/**
+ * @param {Member} member
+ * @returns {Promise<TillRight[]>}
+ */
+async function rightsForTills({ rights }) {
+  const schemes = (await listSchemes()).filter(({ offer }) => offer.form === 'BUDGET' || offer.form === 'USES');
+  return rights
+    .filter(({ blocked, hasEnded }) => !blocked && !hasEnded)
+    .flatMap(({ id, free, scheme }) =>
+      schemes.filter((listed) => listed.scheme.name === scheme.name).map((listed) => ({ id, free, listed })),
+    );
+}
+
+/**
+ * @param {Member} member
+ * @param {TillRight[]} rights
+ * @param {Paper[]} paper
+ */
+function newPaperForms({ name }, rights, paper) {
+  const withEarlierCard = rights.map((right) => {
+    const earlier = paper.find((one) => one.right === right.id && one.medium === 'CARD' && isOpen(one));
+    return { ...right, free: { ...right.free, units: right.free.units + (earlier?.holds.units ?? 0) } };
+  });
+  return [
+    disclosure(t('member.card'), cardForm(name, withEarlierCard)),
+    rights.map((right) => disclosure(t('member.coupons', { title: right.listed.offer.title }), couponForm(right))),
+  ];
+}
+
+/** @param {Paper} paper */
+function officerLine(paper) {
+  const isReversible = paper.standing === 'SPENT' && paper.sales.some((sale) => sale.refunded.units < sale.amount.units);
+  const reverse = { label: t('member.reverse'), run: () => saveAndRedraw('ReverseCoupon', { coupon: paper.card }) };
+  return paperLine(
+    paper,
+    isReversible && buttons(reverse),
+    paper.medium === 'CARD' && isOpen(paper) && paper.standing !== 'LOCKED' && topUpForm(paper),
+    blockForm(t('block.one'), [paper]),
+  );
+}
+
+/** @param {Paper} paper */
+function topUpForm({ card: key, holds }) {
+  /** @param {Record<string, string>} values */
+  const run = ({ amount }) => saveAndRedraw('TopUpCard', { card: key, amount: typedQuantity(amount, holds) });
+  const field = quantityField(t('member.more'), 'amount', { ...holds, units: 0 });
+  return disclosure(t('member.topUp'), form(field, { label: t('member.askApproval'), run }));
+}

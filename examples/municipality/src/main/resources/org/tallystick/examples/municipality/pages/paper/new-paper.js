@@ -1,0 +1,175 @@
+// Makes coupons and PIN cards. This browser makes the codes and prints them; they work once a colleague has approved.
+/** @import { Child } from '../../parts.js' */
+/** @import { ListedScheme, Quantity } from '../common/town.js' */
+import { signStatement } from '../../tallystick.js';
+import { town } from '../common/town.js';
+import { quantityText } from '../common/words.js';
+import {
+  DAY,
+  codeBlock,
+  el,
+  ensure,
+  form,
+  formatDecimal,
+  formatList,
+  inputField,
+  keyOfCode,
+  moneyField,
+  newCode,
+  note,
+  parseCents,
+  qrCodes,
+  read,
+  session,
+  showForPrinting,
+  ticket,
+  waitsForColleague,
+  write,
+} from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @typedef {{id: string, free: Quantity, listed: ListedScheme}} TillRight */
+
+const COUPON_KIND = 'B';
+const CARD_KIND = 'P';
+
+/** `IssueCoupons` takes no more. */
+const MAX_COUPONS = 20;
+
+/** A day longer than the order can wait. */
+const POSSESSION_TERM = 15 * DAY;
+
+const SUGGESTED = { coupons: 3, couponCents: 2_500, cardCents: 15_000, dailyCents: 10_000, dailyUses: 1 };
+
+/**
+ * A field for money or visits, to be read with `typedQuantity`.
+ * @param {string} label
+ * @param {string} name
+ * @param {Quantity} suggested
+ * @returns {HTMLElement}
+ */
+export function quantityField(label, name, { measure, units }) {
+  return measure === 'USES'
+    ? inputField(t('unit.uses', { label }), name, { type: 'number', min: 0, value: units })
+    : moneyField(t('unit.euros', { label }), name, { value: formatDecimal(units) });
+}
+
+/**
+ * @param {string} typed
+ * @param {Quantity} like has the measure
+ * @returns {Quantity}
+ */
+export function typedQuantity(typed, { measure }) {
+  return { measure, units: measure === 'USES' ? Number(typed) : parseCents(typed) };
+}
+
+/**
+ * @param {TillRight} right
+ * @returns {Child}
+ */
+export function couponForm(right) {
+  const { free, listed } = right;
+  const suggested = { ...free, units: free.measure === 'USES' ? 1 : SUGGESTED.couponCents };
+  const fields = [
+    el('p.soft', t('new.free', { free: quantityText(free) })),
+    el(
+      'div.pair',
+      inputField(t('new.count'), 'count', { type: 'number', min: 1, max: MAX_COUPONS, value: SUGGESTED.coupons }),
+      quantityField(t('new.each'), 'value', suggested),
+    ),
+  ];
+  /** @param {Record<string, string>} values */
+  const run = async (values) => {
+    const value = typedQuantity(values.value, free);
+    const codes = Array.from({ length: Number(values.count) }, () => newCode(COUPON_KIND));
+    const keys = await Promise.all(codes.map((code) => possession(code, right, 'COUPON')));
+    const pictures = await qrCodes(codes);
+    await write('IssueCoupons', { keys, value });
+    const heading = `${listed.offer.title}: ${quantityText(value)}`;
+    const terms = t('ticket.coupon', { last: listed.last });
+    show(codes.map((code, index) => printed(heading, code, pictures[index], terms)));
+  };
+  return form(fields, { label: t('new.makeCoupons'), run });
+}
+
+/**
+ * One card pays from all rights of a person that get an amount.
+ * @param {string} holder the person's name
+ * @param {TillRight[]} rights whose `free` includes what an earlier card holds
+ * @returns {Child}
+ */
+export function cardForm(holder, rights) {
+  /** @param {Record<string, string>} values */
+  const run = async (values) => {
+    const code = newCode(CARD_KIND);
+    const chosen = rights
+      .map((right, index) => ({
+        right,
+        value: typedQuantity(values[`value${index}`], right.free),
+        daily: typedQuantity(values[`daily${index}`], right.free),
+      }))
+      .filter(({ value }) => value.units > 0);
+    ensure(chosen.length > 0, 'BadPaperAmount');
+    const shares = await Promise.all(
+      chosen.map(async ({ right, value, daily }) => ({ key: await possession(code, right, 'CARD'), value, daily })),
+    );
+    const [picture] = await qrCodes([code]);
+    await write('IssuePinCard', { shares });
+    const terms = t('ticket.card', { schemes: formatList(chosen.map(({ right }) => right.listed.offer.title)) });
+    show([printed(t('ticket.cardOf', { name: holder.split(' ')[0] }), code, picture, terms)], t('new.pinFollows'));
+  };
+  return form([el('p.soft', t('new.cardExplained')), rights.map(shareFields)], { label: t('new.makeCard'), run });
+}
+
+/**
+ * @param {TillRight} right
+ * @param {number} index
+ */
+function shareFields({ free, listed }, index) {
+  const isUses = free.measure === 'USES';
+  const value = { ...free, units: isUses ? free.units : Math.min(free.units, SUGGESTED.cardCents) };
+  const dailyCents = Math.min(SUGGESTED.dailyCents, listed.plan?.terms.each ?? 0);
+  const daily = { ...free, units: isUses ? SUGGESTED.dailyUses : dailyCents };
+  return el(
+    'fieldset',
+    el('legend', listed.offer.title),
+    el('p.soft', t('new.free', { free: quantityText(free) })),
+    el('div.pair', quantityField(t('new.onCard'), `value${index}`, value), quantityField(t('new.daily'), `daily${index}`, daily)),
+  );
+}
+
+/**
+ * The word of a code's key that it belongs to a right.
+ * @param {string} code
+ * @param {TillRight} right
+ * @param {'CARD' | 'COUPON'} medium
+ */
+async function possession(code, { id, listed }, medium) {
+  const { client } = session;
+  const key = await keyOfCode(code, medium === 'CARD' ? listed.scheme.name : '');
+  const { now } = await read('AboutKit');
+  const validUntil = new Date(Date.parse(now) + POSSESSION_TERM).toISOString();
+  const fields = { right: id, medium, number: '-1', validUntil };
+  return signStatement(client.chainId, await client.schema('entitlement'), 'Possession', fields, [key]);
+}
+
+/**
+ * @param {string} heading
+ * @param {string} code
+ * @param {SVGElement} picture
+ * @param {string} terms
+ */
+function printed(heading, code, picture, terms) {
+  return ticket(heading, el('p', town.name), picture, codeBlock(code), el('small', terms));
+}
+
+/**
+ * @param {HTMLElement[]} tickets
+ * @param {string} [hint]
+ */
+function show(tickets, hint) {
+  showForPrinting(
+    el('div.screen', note('warn', el('b', t('new.printNow')), ' ', hint), waitsForColleague()),
+    el('div.paper-sheet', tickets),
+  );
+}

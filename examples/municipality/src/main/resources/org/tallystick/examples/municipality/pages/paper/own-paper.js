@@ -1,0 +1,18 @@
+// What a family sees of the paper that was made on its rights.
+/** @import { Child } from '../../parts.js' */
+/** @import { Paper } from './paper-list.js' */
+import { card, el, lines, note, read } from '../kit/kit.js';
+import { blockForm, paperLine } from './paper-list.js';
+import { t } from './texts.js';
+
+/** @returns {Promise<Child>} */
+export async function drawOwnPaper() {
+  /** @type {{name: string, paper: Paper[]}[]} */
+  const members = await read('MyPaper');
+  if (members.length === 0) {
+    return card(null, el('p', t('own.none')));
+  }
+  /** @param {Paper} one */
+  const line = (one) => paperLine(one, blockForm(t('block.one'), [one]));
+  return [note('warn', t('own.check')), members.map(({ name, paper }) => card(name, lines(paper.map(line))))];
+}

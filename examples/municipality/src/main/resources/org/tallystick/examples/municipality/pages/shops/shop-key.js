@@ -1,0 +1,21 @@
+// The key of a till follows from the shop's code, so a shop can have several tills. The code itself is not kept.
+import { connectWith, keyOfCode, ownKey, storageKey } from '../kit/kit.js';
+
+/** The first character of a shop's code. */
+export const CODE_KIND = 'S';
+
+/**
+ * Connects with the key of a shop. Without a code that is the shop of this tab, or else the last one of this browser.
+ * @param {string} [code]
+ * @returns {Promise<void>}
+ */
+export async function connectAsShop(code) {
+  const choice = storageKey('till');
+  if (code) {
+    const { account } = await keyOfCode(code);
+    await ownKey(`till ${account}`, (options) => keyOfCode(code, '', options));
+    sessionStorage.setItem(choice, account);
+    localStorage.setItem(choice, account);
+  }
+  await connectWith(await ownKey(`till ${sessionStorage.getItem(choice) ?? localStorage.getItem(choice)}`));
+}
