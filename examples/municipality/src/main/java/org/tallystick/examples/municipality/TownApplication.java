@@ -10,6 +10,7 @@ import org.tallystick.application.Application;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Pages;
+import org.tallystick.application.QrOperations;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
@@ -112,6 +113,7 @@ public final class TownApplication extends Application {
         application.keep(Business.KIND);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
         application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town));
+        QrOperations.install(application, Town.OFFICERS.or(town.holders()), town.shops());
         PARTS.forEach(part -> part.accept(town, application));
     }
 

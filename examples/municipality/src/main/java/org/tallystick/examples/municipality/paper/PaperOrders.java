@@ -174,6 +174,8 @@ final class PaperOrders {
 
     /** What waits for approval counts as taken. */
     private void requireFree(AccountId right, long cents, long freed) {
+        Beneficiary whose = town.households().byRight(right).orElseThrow(() -> Operation.refusal("NoRight"));
+        Operation.require(!town.households().isBeingErased(whose.household()), "BeingErased");
         long free = town.right(right).free().units() + freed;
         Operation.require(cents <= free, "NotThatMuchFree");
         long awaited = Stream.of(coupons, cards, topUps)

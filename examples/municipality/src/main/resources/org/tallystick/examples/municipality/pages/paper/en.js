@@ -45,7 +45,8 @@ export default {
   'member.askApproval': 'Ask for approval',
   'trace.tab': 'Paper',
   'trace.title': 'All paper',
-  'trace.explained': 'Whoever makes a coupon sees its code, and could spend it. No holder signs for a payment with paper.',
+  'trace.explained':
+    'Whoever makes a coupon sees its code, and could spend it. No holder signs for a payment with paper.',
   'trace.older': 'Older',
   'pins.title': 'PIN letters to print',
   'pins.explained': 'A card works once its letter is printed. Post the letter yourself, apart from the card.',
@@ -56,7 +57,8 @@ export default {
   'letter.date': 'Date',
   'letter.subject': 'The PIN of your card',
   'letter.dear': 'Dear {parent},',
-  'letter.opening': 'We have made a card for {holder}. You get it apart from this letter. You pay with the card and this PIN.',
+  'letter.opening':
+    'We have made a card for {holder}. You get it apart from this letter. You pay with the card and this PIN.',
   'letter.pin': 'Your PIN',
   'letter.typeYourself': 'Type the PIN yourself in the shop. Tell it to nobody, not even to us.',
   'letter.keepApart': 'Do not keep this letter with the card.',
@@ -79,14 +81,16 @@ export default {
   'note.paper.puts.USES': 'Visits of {title} that go on paper: {units:number}.',
   'note.paper.daily.MONEY': 'The card pays at most {units:money} a day in {title}.',
   'note.paper.daily.USES': 'Visits a day that the card pays at most in {title}: {units:number}.',
-  'note.paper.couponsAreCash': 'The preparer has seen the codes, and they are like cash. Check that the family has asked for them.',
+  'note.paper.couponsAreCash':
+    'The preparer has seen the codes, and they are like cash. Check that the family has asked for them.',
   'note.paper.replacesCard': 'The earlier card is blocked.',
   'note.paper.hasPhone': 'This family has activated a phone, so it may not need paper.',
   'note.paper.mostOfRight': 'These coupons are worth more than half of the whole right.',
   'note.paper.reverses.MONEY': '{shop} gives back the {units:money} that a coupon paid on {day:day}.',
   'note.paper.reverses.USES': '{shop} gives back the visits that a coupon paid on {day:day}: {units:number}.',
   'reason.NotThatMuchFree': 'That is more than is available. Choose less, or block other paper first.',
-  'reason.PaperAwaited': 'Other paper waits for approval, and together it is too much. Choose less, or reject that order.',
+  'reason.PaperAwaited':
+    'Other paper waits for approval, and together it is too much. Choose less, or reject that order.',
   'reason.BadPaperAmount': 'This amount is too small. Type a higher one.',
   'reason.BadPaperKey': 'The codes could not be used. Load the page again, and make new ones.',
   'reason.NotForPaper': 'Paper needs credit for shops that is not blocked and has not ended.',

@@ -51,7 +51,10 @@ export async function drawMemberPaper({ family, right }) {
     el(
       'div.halves',
       card(member.name, lines(paper.map(officerLine), t('member.none')), blockForm(t('block.all'), paper)),
-      card(t('member.new'), rights.length > 0 ? newPaperForms(member, rights, paper) : el('p.soft', t('reason.NotForPaper'))),
+      card(
+        t('member.new'),
+        rights.length > 0 ? newPaperForms(member, rights, paper) : el('p.soft', t('reason.NotForPaper')),
+      ),
     ),
   ];
 }
@@ -87,7 +90,8 @@ function newPaperForms({ name }, rights, paper) {
 
 /** @param {Paper} paper */
 function officerLine(paper) {
-  const isReversible = paper.standing === 'SPENT' && paper.sales.some((sale) => sale.refunded.units < sale.amount.units);
+  const isReversible =
+    paper.standing === 'SPENT' && paper.sales.some((sale) => sale.refunded.units < sale.amount.units);
   const reverse = { label: t('member.reverse'), run: () => saveAndRedraw('ReverseCoupon', { coupon: paper.card }) };
   return paperLine(
     paper,

@@ -134,7 +134,11 @@ function shareFields({ free, listed }, index) {
     'fieldset',
     el('legend', listed.offer.title),
     el('p.soft', t('new.free', { free: quantityText(free) })),
-    el('div.pair', quantityField(t('new.onCard'), `value${index}`, value), quantityField(t('new.daily'), `daily${index}`, daily)),
+    el(
+      'div.pair',
+      quantityField(t('new.onCard'), `value${index}`, value),
+      quantityField(t('new.daily'), `daily${index}`, daily),
+    ),
   );
 }
 

@@ -56,7 +56,8 @@ export default {
   'letter.date': 'Datum',
   'letter.subject': 'De pincode van uw pas',
   'letter.dear': 'Beste {parent},',
-  'letter.opening': 'Wij hebben een pas gemaakt voor {holder}. Die krijgt u apart. U betaalt met de pas en deze pincode.',
+  'letter.opening':
+    'Wij hebben een pas gemaakt voor {holder}. Die krijgt u apart. U betaalt met de pas en deze pincode.',
   'letter.pin': 'Uw pincode',
   'letter.typeYourself': 'Toets de pincode in de winkel zelf in. Vertel hem aan niemand, ook niet aan ons.',
   'letter.keepApart': 'Bewaar deze brief niet bij de pas.',
@@ -79,14 +80,17 @@ export default {
   'note.paper.puts.USES': 'Aantal keer van {title} dat op papier komt: {units:number}.',
   'note.paper.daily.MONEY': 'De pas betaalt in {title} hoogstens {units:money} per dag.',
   'note.paper.daily.USES': 'Aantal keer per dag dat de pas in {title} hoogstens betaalt: {units:number}.',
-  'note.paper.couponsAreCash': 'Wie dit klaarzette, heeft de codes gezien, en die zijn als contant geld. Ga na of het gezin erom vroeg.',
+  'note.paper.couponsAreCash':
+    'Wie dit klaarzette, heeft de codes gezien, en die zijn als contant geld. Ga na of het gezin erom vroeg.',
   'note.paper.replacesCard': 'De vorige pas wordt geblokkeerd.',
   'note.paper.hasPhone': 'Dit gezin heeft een telefoon geactiveerd en heeft misschien geen papier nodig.',
   'note.paper.mostOfRight': 'Deze bonnen zijn meer waard dan de helft van het hele tegoed.',
   'note.paper.reverses.MONEY': '{shop} geeft de {units:money} terug die op {day:day} met een bon is betaald.',
-  'note.paper.reverses.USES': '{shop} geeft het aantal keer terug dat op {day:day} met een bon is betaald: {units:number}.',
+  'note.paper.reverses.USES':
+    '{shop} geeft het aantal keer terug dat op {day:day} met een bon is betaald: {units:number}.',
   'reason.NotThatMuchFree': 'Dat is meer dan er beschikbaar is. Kies minder, of blokkeer eerst ander papier.',
-  'reason.PaperAwaited': 'Ander papier wacht op goedkeuring, en samen is het te veel. Kies minder, of wijs die opdracht af.',
+  'reason.PaperAwaited':
+    'Ander papier wacht op goedkeuring, en samen is het te veel. Kies minder, of wijs die opdracht af.',
   'reason.BadPaperAmount': 'Dit bedrag is te klein. Typ een hoger bedrag.',
   'reason.BadPaperKey': 'De codes waren niet bruikbaar. Laad de pagina opnieuw en maak nieuwe.',
   'reason.NotForPaper': 'Voor papier is tegoed voor winkels nodig dat niet geblokkeerd of verlopen is.',

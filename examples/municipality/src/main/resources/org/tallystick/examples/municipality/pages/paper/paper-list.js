@@ -43,7 +43,10 @@ export function paperLine(paper, ...actions) {
   const limits = daily && isOpen(paper) && t('line.limits', { holds: quantityText(holds), daily: quantityText(daily) });
   return el(
     'div.paper-line',
-    spread(el('b', t(`medium.${medium}`, { value: quantityText(value) })), badge(TONES[standing], t(`standing.${standing}`))),
+    spread(
+      el('b', t(`medium.${medium}`, { value: quantityText(value) })),
+      badge(TONES[standing], t(`standing.${standing}`)),
+    ),
     el('p.soft', t('line.made', { title, at })),
     order && el('p', link(pathInRole('order', { id: order.order }), t('line.by', signers))),
     limits && el('p', limits),

@@ -8,7 +8,8 @@ export default {
   'registration.lost': 'I have lost the code',
   'registration.lostStop': 'Could somebody else have it? Call us now, and we stop your shop.',
   'registration.lostAgain': 'Register again with the same details, and call us. You still get what you have earned.',
-  'registration.keepCode': 'Write this code down and keep it secret. It opens your till on any device. We do not know it.',
+  'registration.keepCode':
+    'Write this code down and keep it secret. It opens your till on any device. We do not know it.',
   'registration.codeNoted': 'I have written the code down',
   'registration.invited': 'I have an invitation',
   'registration.register': 'Register',
@@ -56,7 +57,8 @@ export default {
   'list.allAreFalse': 'None of these {count} registrations is real',
   'list.turnDownAll': 'Turn them all down',
   'invitation.title': 'Invite a shop',
-  'invitation.explained': 'With an invitation one shop can register within 14 days, also when the waiting list is full.',
+  'invitation.explained':
+    'With an invitation one shop can register within 14 days, also when the waiting list is full.',
   'invitation.make': 'Make an invitation',
   'invitation.code': 'Code of the invitation',
   'shop.title': 'Shop',
@@ -68,7 +70,8 @@ export default {
   'shop.replaces': 'Has this shop lost its code?',
   'shop.replacesNone': 'No, it is a new shop',
   'shop.notAdmit': 'Do not admit',
-  'shop.eraseExplained': 'A registration is erased after 60 days unless it is admitted. To erase it now, you need a colleague.',
+  'shop.eraseExplained':
+    'A registration is erased after 60 days unless it is admitted. To erase it now, you need a colleague.',
   'shop.turnDown': 'Turn down',
   'shop.isTurnedDown': 'The registration is turned down.',
   'shop.erase': 'Erase now',
@@ -120,10 +123,12 @@ export default {
   'note.shops.dismisses': '{name} may no longer sell in {title}. It is still paid what it has earned.',
   'note.shops.reinstates': '{name} was suspended. It can sell again, and is paid what was held.',
   'note.shops.changes': 'The details of {name} change.',
-  'note.shops.otherIban': 'The money of {name} goes to {after} instead of {before}. Call the shop on a number that you know.',
+  'note.shops.otherIban':
+    'The money of {name} goes to {after} instead of {before}. Call the shop on a number that you know.',
   'note.shops.ibanBack': 'The shop has had this IBAN before. Look at what was paid to the other one meanwhile.',
   'note.shops.replaces': 'The old code of {name} stops working. Call the shop to hear that it has asked for this.',
-  'note.shops.replacesWithOtherIban': 'The old code of {name} stops working, and the new shop has another IBAN. Call the old one first.',
+  'note.shops.replacesWithOtherIban':
+    'The old code of {name} stops working, and the new shop has another IBAN. Call the old one first.',
   'note.shops.erases': 'The registration of {name} is erased for good.',
   'note.shops.SIMILAR_NAME': 'Another shop has nearly this name: {other}.',
   'note.shops.UNUSUAL_LETTERS': 'The name has letters of another script, which can look like ours.',
@@ -139,9 +144,11 @@ export default {
   'reason.BadHouseNumber': 'Begin the house number with its digits, such as 12 or 12-A.',
   'reason.BadChamberNumber': 'A chamber of commerce number has 8 digits. Please check it.',
   'reason.ShopIbanMistyped': 'This IBAN has a mistake. Please check it.',
-  'reason.ShopIbanOutsideSepa': 'We cannot pay to this country. Give an account in a SEPA country, such as the Netherlands.',
+  'reason.ShopIbanOutsideSepa':
+    'We cannot pay to this country. Give an account in a SEPA country, such as the Netherlands.',
   'reason.AlreadyRegistered': 'This shop is registered already. Load the page again.',
-  'reason.RegistrationsFull': 'Many registrations are waiting. Call us for an invitation, and you can register at once.',
+  'reason.RegistrationsFull':
+    'Many registrations are waiting. Call us for an invitation, and you can register at once.',
   'reason.WrongInvitation': 'This invitation is mistyped, used or too old. Check it, or call us for a new one.',
   'reason.NoRegistration': 'This registration or shop has changed meanwhile. Load the page again.',
   'reason.OtherTrade': 'This scheme is not open to the trade of this shop. Choose another.',

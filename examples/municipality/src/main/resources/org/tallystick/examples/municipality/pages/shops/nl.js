@@ -7,8 +7,10 @@ export default {
   'registration.openTill': 'Kassa openen',
   'registration.lost': 'Ik ben de code kwijt',
   'registration.lostStop': 'Kan iemand anders hem hebben? Bel ons meteen, dan zetten wij uw winkel stil.',
-  'registration.lostAgain': 'Meld u opnieuw aan met dezelfde gegevens en bel ons. Wat u hebt verdiend, krijgt u gewoon.',
-  'registration.keepCode': 'Schrijf deze code op en houd hem geheim. Hij opent uw kassa op elk apparaat. Wij kennen hem niet.',
+  'registration.lostAgain':
+    'Meld u opnieuw aan met dezelfde gegevens en bel ons. Wat u hebt verdiend, krijgt u gewoon.',
+  'registration.keepCode':
+    'Schrijf deze code op en houd hem geheim. Hij opent uw kassa op elk apparaat. Wij kennen hem niet.',
   'registration.codeNoted': 'Ik heb de code opgeschreven',
   'registration.invited': 'Ik heb een uitnodiging',
   'registration.register': 'Aanmelden',
@@ -56,7 +58,8 @@ export default {
   'list.allAreFalse': 'Geen van deze {count} aanmeldingen is echt',
   'list.turnDownAll': 'Allemaal afwijzen',
   'invitation.title': 'Een winkel uitnodigen',
-  'invitation.explained': 'Met een uitnodiging kan één winkel zich binnen 14 dagen aanmelden, ook als de wachtlijst vol is.',
+  'invitation.explained':
+    'Met een uitnodiging kan één winkel zich binnen 14 dagen aanmelden, ook als de wachtlijst vol is.',
   'invitation.make': 'Uitnodiging maken',
   'invitation.code': 'Code van de uitnodiging',
   'shop.title': 'Winkel',
@@ -68,7 +71,8 @@ export default {
   'shop.replaces': 'Is deze winkel zijn code kwijt?',
   'shop.replacesNone': 'Nee, het is een nieuwe winkel',
   'shop.notAdmit': 'Niet toelaten',
-  'shop.eraseExplained': 'Zonder toelating wordt een aanmelding na 60 dagen gewist. Om nu te wissen hebt u een collega nodig.',
+  'shop.eraseExplained':
+    'Zonder toelating wordt een aanmelding na 60 dagen gewist. Om nu te wissen hebt u een collega nodig.',
   'shop.turnDown': 'Afwijzen',
   'shop.isTurnedDown': 'De aanmelding is afgewezen.',
   'shop.erase': 'Nu wissen',
@@ -76,7 +80,8 @@ export default {
   'shop.change': 'Gegevens wijzigen',
   'shop.changeExplained': 'Een collega moet goedkeuren. De winkel en de accountant zien de wijziging.',
   'shop.suspension': 'Schorsing',
-  'shop.suspensionExplained': 'Verkoop en uitbetaling stoppen meteen, in alle regelingen. Voor opheffen hebt u een collega nodig.',
+  'shop.suspensionExplained':
+    'Verkoop en uitbetaling stoppen meteen, in alle regelingen. Voor opheffen hebt u een collega nodig.',
   'shop.suspendNow': 'Nu schorsen',
   'shop.isSuspended': 'De winkel is geschorst.',
   'shop.reinstate': 'Schorsing opheffen',
@@ -120,10 +125,12 @@ export default {
   'note.shops.dismisses': '{name} mag niet meer verkopen in {title}. Wat verdiend is, wordt nog betaald.',
   'note.shops.reinstates': '{name} was geschorst. De winkel kan weer verkopen en krijgt het vastgehouden geld.',
   'note.shops.changes': 'De gegevens van {name} veranderen.',
-  'note.shops.otherIban': 'Het geld van {name} gaat naar {after} in plaats van {before}. Bel de winkel op een bekend nummer.',
+  'note.shops.otherIban':
+    'Het geld van {name} gaat naar {after} in plaats van {before}. Bel de winkel op een bekend nummer.',
   'note.shops.ibanBack': 'De winkel had dit IBAN eerder al. Kijk na wat er intussen op het andere is betaald.',
   'note.shops.replaces': 'De oude code van {name} werkt niet meer. Vraag de winkel of die dit heeft aangevraagd.',
-  'note.shops.replacesWithOtherIban': 'De oude code van {name} werkt niet meer en de nieuwe winkel heeft een ander IBAN. Bel eerst de oude.',
+  'note.shops.replacesWithOtherIban':
+    'De oude code van {name} werkt niet meer en de nieuwe winkel heeft een ander IBAN. Bel eerst de oude.',
   'note.shops.erases': 'De aanmelding van {name} wordt voorgoed gewist.',
   'note.shops.SIMILAR_NAME': 'Een andere winkel heet bijna net zo: {other}.',
   'note.shops.UNUSUAL_LETTERS': 'De naam bevat letters uit een ander schrift, die op de onze kunnen lijken.',
@@ -139,10 +146,13 @@ export default {
   'reason.BadHouseNumber': 'Begin het huisnummer met de cijfers, zoals 12 of 12-A.',
   'reason.BadChamberNumber': 'Een KvK-nummer heeft 8 cijfers. Controleer het nummer.',
   'reason.ShopIbanMistyped': 'Er zit een fout in dit IBAN. Controleer het nummer.',
-  'reason.ShopIbanOutsideSepa': 'Naar dit land kunnen wij niet betalen. Geef een rekening in een SEPA-land, zoals Nederland.',
+  'reason.ShopIbanOutsideSepa':
+    'Naar dit land kunnen wij niet betalen. Geef een rekening in een SEPA-land, zoals Nederland.',
   'reason.AlreadyRegistered': 'Deze winkel is al aangemeld. Laad de pagina opnieuw.',
-  'reason.RegistrationsFull': 'Er wachten veel aanmeldingen. Bel ons voor een uitnodiging, dan kunt u zich meteen aanmelden.',
-  'reason.WrongInvitation': 'Deze uitnodiging is verkeerd getypt, gebruikt of te oud. Controleer hem, of bel ons voor een nieuwe.',
+  'reason.RegistrationsFull':
+    'Er wachten veel aanmeldingen. Bel ons voor een uitnodiging, dan kunt u zich meteen aanmelden.',
+  'reason.WrongInvitation':
+    'Deze uitnodiging is verkeerd getypt, gebruikt of te oud. Controleer hem, of bel ons voor een nieuwe.',
   'reason.NoRegistration': 'Deze aanmelding of winkel is intussen veranderd. Laad de pagina opnieuw.',
   'reason.OtherTrade': 'Deze regeling is niet voor de branche van deze winkel. Kies een andere.',
   'reason.ShopChangeWaits': 'Een andere wijziging van deze winkel wacht op goedkeuring. Keur die eerst goed of af.',

@@ -73,7 +73,11 @@ function turnDownAll(waiting) {
     .slice(0, MAX_TURNED_DOWN);
   const run = () => saveAndRedraw('TurnDownShops', { shops });
   const sure = confirmation(t('list.allAreFalse', { count: shops.length }));
-  return town.isOperator && shops.length > 1 && disclosure(t('list.flooded'), form(sure, { label: t('list.turnDownAll'), run }));
+  return (
+    town.isOperator &&
+    shops.length > 1 &&
+    disclosure(t('list.flooded'), form(sure, { label: t('list.turnDownAll'), run }))
+  );
 }
 
 function invitationCard() {
