@@ -3,7 +3,7 @@ import { signStatement, toHex } from '../../tallystick.js';
 import { isUnreachable, refuse } from './errors.js';
 import { MINUTE, SECOND, pause } from './time.js';
 
-/** @import { Client, SignedStatement } from '../../tallystick.js' */
+/** @import { Client, Key, SignedStatement } from '../../tallystick.js' */
 /** @import { Problem } from './errors.js' */
 
 /**
@@ -51,14 +51,16 @@ export async function aboutKit(client) {
  * @param {string} contract
  * @param {string} name of the record
  * @param {object} fields without `validUntil`; without `number` for a random one
+ * @param {Key} [key] that signs for its own account; by default the client's keys sign
  * @returns {Promise<SignedStatement>}
  */
-export async function signFreshStatement(client, contract, name, fields) {
+export async function signFreshStatement(client, contract, name, fields, key) {
   const [{ clockOffset }, schema] = await Promise.all([aboutKit(client), client.schema(contract)]);
   const [random] = crypto.getRandomValues(new BigUint64Array(1));
   const number = String((random >> 1n) | 1n);
   const validUntil = new Date(Date.now() + clockOffset + STATEMENT_LIFETIME).toISOString();
-  return signStatement(client.chainId, schema, name, { number, ...fields, validUntil }, client.keys, client.account);
+  const [keys, account] = key ? [[key], key.account] : [client.keys, client.account];
+  return signStatement(client.chainId, schema, name, { number, ...fields, validUntil }, keys, account);
 }
 
 /**

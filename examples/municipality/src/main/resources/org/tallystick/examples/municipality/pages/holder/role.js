@@ -1,13 +1,49 @@
+// A parent's phone.
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
-import { connectWith, ownKey } from '../kit/kit.js';
+import { questionsCard } from '../requests/questions.js';
+import { drawActivation, forgetCode, rememberCode } from './activation.js';
+import { drawCosts } from './costs.js';
+import { drawCredit } from './credit.js';
+import { connectAsPhone, keptPhone, loadFamily } from './phone.js';
+import { drawNewRecoveryCode, recoveryCards } from './recovery.js';
+import { drawSpent } from './spent.js';
+import { t } from './texts.js';
 
 export const narrow = true;
 
-/** @returns {Promise<void>} */
-export async function start() {
-  await connectWith(await ownKey('holder'));
+/** @returns {string} */
+export function name() {
+  return t('holder.name');
+}
+
+/**
+ * @param {string} [code] of a letter or an old phone; it is only filled in, so opening a link does not use it up
+ * @returns {Promise<void>}
+ */
+export async function start(code) {
+  if (code) {
+    rememberCode(code);
+  }
+  await connectAsPhone();
+}
+
+/**
+ * A phone must be activated first, and its recovery code seen.
+ * @returns {Promise<Screen | undefined>}
+ */
+export async function gate() {
+  if (!(await loadFamily())) {
+    return { title: common('welcome.title'), draw: drawActivation };
+  }
+  forgetCode();
+  return keptPhone()?.isNoted ? undefined : { title: t('recovery.title'), draw: drawNewRecoveryCode };
 }
 
 /** @type {Record<string, Screen>} */
-export const screens = { '': { title: common('welcome.title'), draw: () => null } };
+export const screens = {
+  '': { tab: t('credit.tab'), title: t('credit.title'), draw: drawCredit },
+  spent: { tab: t('spent.tab'), title: t('spent.title'), draw: drawSpent },
+  help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
+  costs: { under: '', title: t('costs.title'), draw: drawCosts },
+};

@@ -1,5 +1,60 @@
-// The screens that this folder adds to a role.
+// The screens that this folder adds to a role, and its part of an officer's screen of a family.
+/** @import { Child } from '../../parts.js' */
+/** @import { ListedScheme, SchemeName } from '../common/town.js' */
 /** @import { Screen } from '../kit/router.js' */
+import { listSchemes } from '../common/town.js';
+import { card, el, form, lines, read, saveAndRedraw, textArea } from '../kit/kit.js';
+import { billForm } from './bill-form.js';
+import { drawComplaints } from './complaints.js';
+import { drawInbox } from './inbox.js';
+import { claimLine, questionLine } from './lines.js';
+import { questionsCard } from './questions.js';
+import { t } from './texts.js';
+
+/** @typedef {{name: string, rights: {id: string, scheme: SchemeName, blocked: boolean}[]}} Member */
 
 /** @type {Record<string, Screen>} */
-export const office = {};
+export const office = { inbox: { tab: t('inbox.title'), title: t('inbox.title'), draw: drawInbox } };
+
+/** @type {Record<string, Screen>} */
+export const till = { help: { tab: t('question.tab'), title: t('question.tab'), draw: questionsCard } };
+
+/** @type {Record<string, Screen>} */
+export const audit = { complaints: { tab: t('complaints.title'), title: t('complaints.title'), draw: drawComplaints } };
+
+/**
+ * A family's requests and questions, and what an officer enters for a family without a phone.
+ * @param {{id: string, members: Member[]}} family
+ * @returns {Promise<Child>}
+ */
+export async function familyPart({ id, members }) {
+  const [{ claims, questions }, schemes] = await Promise.all([read('RequestsOf', { id }), listSchemes()]);
+  const complaint = form(textArea(t('desk.complaintText'), 'text'), {
+    label: t('request.send'),
+    run: ({ text }) => saveAndRedraw('EnterComplaint', { household: id, text }),
+  });
+  return card(
+    t('desk.title'),
+    lines([...claims.toReversed().map(claimLine), ...questions.toReversed().map(questionLine)]),
+    members.map((member) => billEntries(member, schemes)),
+    el('details', el('summary', t('desk.complaint')), complaint),
+  );
+}
+
+/**
+ * @param {Member} member
+ * @param {ListedScheme[]} schemes
+ */
+function billEntries({ name, rights }, schemes) {
+  return rights.map(({ id, scheme, blocked }) => {
+    const offer = schemes.find((one) => one.scheme.name === scheme.name && !one.hasEnded)?.offer;
+    if (blocked || !offer || !['BILLS', 'ON_REQUEST'].includes(offer.form)) {
+      return null;
+    }
+    return el(
+      'details',
+      el('summary', t('desk.bill', { name, title: offer.title })),
+      billForm(offer.form === 'BILLS', (terms, photo) => saveAndRedraw('EnterCosts', { right: id, terms, photo })),
+    );
+  });
+}

@@ -1,0 +1,156 @@
+// The first screen of a phone: the code of a letter, a recovery code or a passkey ties it to a family.
+/** @import { Child } from '../../parts.js' */
+import {
+  buttons,
+  card,
+  clientFor,
+  codeField,
+  confirmation,
+  el,
+  ensure,
+  form,
+  keyOfCode,
+  newCode,
+  note,
+  parseCode,
+  read,
+  redraw,
+  storageKey,
+  write,
+} from '../kit/kit.js';
+import { offersPasskeys, sealCode, unsealCode, usePasskey } from './passkeys.js';
+import { connectAsPhone, keepPhone, keptPhone } from './phone.js';
+import { t } from './texts.js';
+
+/** @typedef {{used?: string, isOwn: boolean, isBlocked: boolean}} CodeStanding */
+
+const LETTER = 'A';
+const RECOVERY = 'R';
+
+/**
+ * Keeps the code from the address in this tab, so that it is still filled in after a reload.
+ * @param {string} code
+ */
+export function rememberCode(code) {
+  sessionStorage.setItem(storageKey('letter'), code);
+}
+
+/** Drops the code that `rememberCode` kept. */
+export function forgetCode() {
+  sessionStorage.removeItem(storageKey('letter'));
+}
+
+/** @returns {Promise<Child>} */
+export async function drawActivation() {
+  const given = sessionStorage.getItem(storageKey('letter'));
+  const field = codeField(t('activation.code'), 'code', { value: given });
+  return [
+    !given && (await endedNotice()),
+    card(
+      null,
+      el('p.lead', t('activation.intro')),
+      form(field, { label: t('activation.start'), run: ({ code }) => enter(parseCode(code)) }),
+      el('p.soft', t('activation.noLetter')),
+    ),
+    card(
+      t('activation.before'),
+      el('p', t('activation.recoveryHint')),
+      offersPasskeys() && buttons({ label: t('passkey.use'), run: enterByPasskey }),
+    ),
+  ];
+}
+
+/** Tells a phone that has worked why it no longer does. */
+async function endedNotice() {
+  const phone = keptPhone();
+  const standing = phone && (await standingOf(phone.code).catch(() => null));
+  return phone && standing && card(null, elsewhere(phone.code, standing));
+}
+
+/** @param {string} code */
+async function clientOf(code) {
+  return clientFor(await keyOfCode(code));
+}
+
+/**
+ * @param {string} code
+ * @returns {Promise<CodeStanding>}
+ */
+async function standingOf(code) {
+  return read('LetterStanding', {}, await clientOf(code));
+}
+
+async function enterByPasskey() {
+  const secret = await usePasskey();
+  return enter(await unsealCode(secret), secret);
+}
+
+/**
+ * @param {string} code
+ * @param {BufferSource} [passkey] the secret of the one that has given the code
+ * @returns {Promise<Child>}
+ */
+async function enter(code, passkey) {
+  ensure(code.startsWith(LETTER) || code.startsWith(RECOVERY), 'UnknownCode');
+  const standing = await standingOf(code);
+  const isRepeated = keptPhone()?.via === code && !standing.isBlocked;
+  if (code.startsWith(LETTER) && (isRepeated || (!standing.used && !standing.isBlocked))) {
+    return takeOver('UseLetter', code).catch((error) =>
+      error.reason === 'UsedLetter' ? standingOf(code).then((now) => elsewhere(code, now)) : Promise.reject(error),
+    );
+  }
+  if (!standing.isOwn) {
+    return isRepeated ? takeOver('MovePhone', code, passkey) : elsewhere(code, standing);
+  }
+  return [
+    el('p.lead', t('activation.whichPhone')),
+    buttons(
+      { label: t('activation.samePhone'), run: () => comeBack(code) },
+      { label: t('activation.newPhone'), run: () => takeOver('MovePhone', code, passkey) },
+    ),
+  ];
+}
+
+/** @param {string} code */
+async function comeBack(code) {
+  keepPhone({ code, isNoted: true });
+  await connectAsPhone();
+  await redraw(t('activation.back'), 'holder');
+}
+
+/**
+ * Gives this phone a new recovery code, and the rights that another code has.
+ * @param {'UseLetter' | 'MovePhone'} operation
+ * @param {string} via
+ * @param {BufferSource} [passkey]
+ */
+async function takeOver(operation, via, passkey) {
+  const earlier = keptPhone();
+  const code = earlier?.via === via ? earlier.code : newCode(RECOVERY);
+  keepPhone({ code, via });
+  await connectAsPhone();
+  await write(operation, { phone: (await keyOfCode(code)).account }, { client: await clientOf(via) });
+  if (passkey) {
+    await sealCode(passkey, code);
+  }
+  await redraw(t('activation.done'), 'holder');
+}
+
+/**
+ * Says that another phone has the credit, and offers to block that.
+ * @param {string} code
+ * @param {CodeStanding} standing
+ */
+function elsewhere(code, { used = '', isBlocked }) {
+  if (isBlocked) {
+    return note('warn', t('reason.BlockedLetter'));
+  }
+  async function block() {
+    await write('ReportTakeover', {}, { client: await clientOf(code) });
+    return note('good', t('activation.blocked'));
+  }
+  return [
+    note('warn', code.startsWith(LETTER) ? t('activation.used', { used }) : t('activation.moved', { used })),
+    form(confirmation(t('activation.notMe')), { label: t('activation.block'), run: block }),
+  ];
+}

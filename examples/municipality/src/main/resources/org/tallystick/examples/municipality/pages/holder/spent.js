@@ -1,0 +1,142 @@
+// All that has happened to a family's money, the newest first, each with a way to say "this was not me".
+/** @import { Child } from '../../parts.js' */
+/** @import { Quantity } from '../common/town.js' */
+/** @import { ClaimView } from '../requests/lines.js' */
+import { quantityText } from '../common/words.js';
+import {
+  badge,
+  buttons,
+  card,
+  el,
+  form,
+  formatMoment,
+  lines,
+  linkButton,
+  read,
+  redraw,
+  row,
+  saveAndRedraw,
+  spread,
+} from '../kit/kit.js';
+import { claimLine } from '../requests/lines.js';
+import { relayDeed } from './phone.js';
+import { t } from './texts.js';
+
+/**
+ * As `HolderOperations.OwnPayment`.
+ * @typedef {object} OwnPayment
+ * @property {{source: string, number: number | string}} id
+ * @property {string} right
+ * @property {string} member
+ * @property {string} shop
+ * @property {string} at
+ * @property {'PHONE' | 'PHONE_OFFLINE' | 'CARD_AND_PIN' | 'COUPON'} basis
+ * @property {boolean} isOwnPhone
+ * @property {'RESERVED' | 'HELD' | 'PAID' | 'CANCELLED'} booking
+ * @property {Quantity} amount
+ * @property {Quantity} refunded
+ * @property {Quantity} awaited
+ * @property {boolean} isDisputed
+ */
+
+/** @typedef {{card: string, right: string, member: string, medium: 'CARD' | 'COUPON', holds: Quantity}} OwnPaper */
+
+/**
+ * @param {Record<string, string>} parameters `page` counts from 0
+ * @returns {Promise<Child>}
+ */
+export async function drawSpent({ page = '0' }) {
+  const [{ claims }, history] = await Promise.all([read('MyRequests'), read('MyHistory', { page: Number(page) })]);
+  const older = linkButton(`holder/spent?page=${Number(page) + 1}`, t('spent.older'));
+  return [
+    claims.length > 0 && claimsCard(claims),
+    card(t('spent.payments'), lines(history.payments.map(paymentLine), t('spent.none')), history.hasMore && row(older)),
+    history.papers.length > 0 && card(t('spent.papers'), lines(history.papers.map(paperLine))),
+    history.accounts.length > 0 && accountsCard(history.accounts),
+    card(t('spent.phones'), lines(history.phones.map(phoneLine).toReversed())),
+  ];
+}
+
+/**
+ * @param {string} label
+ * @param {string} right
+ * @param {{_type: string} & Record<string, unknown>} deed
+ */
+function deedButton(label, right, deed) {
+  return buttons({ label, run: () => relayDeed(right, deed).then(() => redraw(t('spent.done'))) });
+}
+
+/** @param {ClaimView[]} claims the oldest first */
+function claimsCard(claims) {
+  /** @param {ClaimView} claim */
+  const line = (claim) => [
+    claimLine(claim),
+    claim.booking === 'CLAIMED' &&
+      deedButton(t('spent.withdraw'), claim.right, { _type: 'Withdraw', payment: claim.payment }),
+  ];
+  return card(
+    t('spent.claims'),
+    lines(claims.toReversed().map(line)),
+    row(linkButton('holder/help', t('spent.disagree'))),
+  );
+}
+
+/** @param {OwnPayment} payment */
+function paymentLine(payment) {
+  const { id, right, booking, refunded, awaited } = payment;
+  const when = el('small', `${payment.member}, ${formatMoment(payment.at)}`);
+  const isOtherPhone = payment.basis.startsWith('PHONE') && !payment.isOwnPhone;
+  return [
+    spread([payment.shop, when], el('b', quantityText(payment.amount))),
+    el('small', isOtherPhone ? t('spent.otherPhone') : t(`basis.${payment.basis}`)),
+    booking !== 'PAID' && badge('warn', t(`booking.${booking}`)),
+    refunded.units > 0 && badge('good', t('spent.refunded', { amount: quantityText(refunded) })),
+    awaited.units > 0 && badge('warn', t('spent.awaited', { amount: quantityText(awaited) })),
+    booking === 'RESERVED' && [
+      deedButton(t('spent.collected'), right, { _type: 'Collect', payment: id }),
+      deedButton(t('spent.withdraw'), right, { _type: 'Withdraw', payment: id }),
+    ],
+    payment.isDisputed
+      ? badge('warn', t('complaint.made'))
+      : complaintForm({ topic: 'PAYMENT', card: id.source, payment: id.number }),
+  ];
+}
+
+/** @param {OwnPaper} paper */
+function paperLine({ card: account, right, member, medium, holds }) {
+  return [
+    spread([t(`paper.${medium}`), el('small', member)], el('b', quantityText(holds))),
+    deedButton(t('spent.paperLost'), right, { _type: 'ReportLost', card: account }),
+    complaintForm({ topic: 'PAPER', card: account }),
+  ];
+}
+
+/** @param {{at: string, ibanEnd?: string}[]} accounts the newest first */
+function accountsCard(accounts) {
+  const items = accounts.map(({ at, ibanEnd }) =>
+    ibanEnd ? t('spent.account', { at, ibanEnd }) : t('spent.noAccount', { at }),
+  );
+  return card(t('spent.accounts'), lines(items), complaintForm({ topic: 'BANK_ACCOUNT' }));
+}
+
+/**
+ * @param {string} at
+ * @param {number} index
+ */
+function phoneLine(at, index) {
+  return index === 0 ? t('spent.activated', { at }) : t('spent.moved', { at });
+}
+
+/** @param {{topic: string, card?: string, payment?: number | string}} subject */
+function complaintForm(subject) {
+  const field = el('label', t('complaint.what'), el('textarea', { name: 'text', rows: 2, maxlength: 1_000 }));
+  return el(
+    'details',
+    el('summary', t('complaint.notMe')),
+    el('p', t('complaint.intro')),
+    form(field, {
+      label: t('complaint.send'),
+      run: ({ text }) => saveAndRedraw('Complain', { ...subject, text }, t('complaint.sent'), 'holder/help'),
+    }),
+  );
+}

@@ -1,0 +1,123 @@
+// The decision with its code, and the notice that another officer sends after it.
+/** @import { Address, Offer, Quantity } from '../common/town.js' */
+/** @import { Language } from '../kit/language.js' */
+import { t as common } from '../common/texts.js';
+import { town } from '../common/town.js';
+import { codeBox, el, formatsIn, letter, qrCodes } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @typedef {{member: string, offer: Offer, granted: Quantity, first: string, last: string}} AnnouncedRight */
+
+/**
+ * As `LetterOperations.DecisionLetter`.
+ * @typedef {object} DecisionLetter
+ * @property {string} clientNumber
+ * @property {string} name
+ * @property {Address} address
+ * @property {string} date
+ * @property {string} lastDayToObject
+ * @property {number} income
+ * @property {AnnouncedRight[]} rights
+ * @property {string} [code]
+ */
+
+/**
+ * @param {DecisionLetter[]} letters
+ * @param {Language} language
+ * @returns {Promise<HTMLElement[]>}
+ */
+export async function decisionSheets(letters, language) {
+  const codes = letters.flatMap(({ code }) => code ?? []);
+  const pictures = await qrCodes(codes.map((code) => `${town.publicUrl}#/holder?code=${code}`));
+  const say = t.in(language);
+  return letters.map((one) => {
+    const caption = say('letter.scan', { address: town.publicUrl });
+    const start = one.code
+      ? [codeBox(caption, one.code, pictures[codes.indexOf(one.code)]), el('p', say('letter.worksOnce'))]
+      : el('p', say('letter.onYourPhone'));
+    return sheet(one, language, say('letter.subject'), [
+      el('p', say('letter.intro')),
+      el(
+        'ul',
+        one.rights.map((right) => grantLine(right, language)),
+      ),
+      start,
+      el('h3', say('letter.why')),
+      el('p', say('letter.ground', { regulation: town.regulation || say('letter.rules'), income: one.income })),
+      offersOf(one).map((offer) => el('small', ruleOf(offer, language))),
+      el('p', say('letter.byProgram', { help: town.help })),
+      el('h3', say('letter.disagree')),
+      el('p', say('letter.objection', { until: one.lastDayToObject, objections: town.objections })),
+    ]);
+  });
+}
+
+/**
+ * @param {DecisionLetter[]} letters
+ * @param {Language} language
+ * @returns {HTMLElement[]}
+ */
+export function noticeSheets(letters, language) {
+  const say = t.in(language);
+  return letters.map((one) =>
+    sheet(one, language, say('notice.subject'), [
+      el('p', say('notice.sent', { date: one.date })),
+      el('p', say('notice.call', { help: town.help })),
+    ]),
+  );
+}
+
+/**
+ * @param {DecisionLetter} decision
+ * @param {Language} language
+ * @param {string} subject
+ * @param {import('../../parts.js').Child} body
+ */
+function sheet({ name, address, date, clientNumber }, language, subject, body) {
+  const say = t.in(language);
+  const heading = {
+    sender: [town.name, town.address],
+    recipient: [name, `${address.street} ${address.number}`, `${address.postcode}  ${address.place}`],
+    references: [
+      [say('letter.date'), formatsIn(language).formatDay(date)],
+      [say('letter.clientNumber'), clientNumber],
+    ],
+    subject,
+    language,
+  };
+  const closing = el('p', say('letter.closing', { town: town.name }));
+  return letter(heading, el('div.decision', el('p', say('letter.greeting', { name })), body, closing));
+}
+
+/**
+ * @param {AnnouncedRight} right
+ * @param {Language} language
+ */
+function grantLine({ member, offer, granted, first, last }, language) {
+  const say = t.in(language);
+  const { formatList, formatMoney } = formatsIn(language);
+  const count = Number(granted.units);
+  const amount = granted.measure === 'USES' ? common.in(language)('quantity.uses', { count }) : formatMoney(count);
+  const trades = offer.trades.map((trade) => common.in(language)(`trade.${trade}`));
+  const purpose = trades.length > 0 ? formatList(trades) : say('letter.schoolCosts');
+  return el(
+    'li',
+    el('b', say('letter.grant', { member, amount, title: offer.title })),
+    el('small', say('letter.terms', { purpose, first, last })),
+  );
+}
+
+/** @param {DecisionLetter} decision */
+function offersOf({ rights }) {
+  return [...new Map(rights.map(({ offer }) => [JSON.stringify(offer), offer])).values()];
+}
+
+/**
+ * @param {Offer} offer
+ * @param {Language} language
+ */
+function ruleOf({ title, minAge, maxAge, fullIncome, maxIncome }, language) {
+  const say = t.in(language);
+  const rule = say('letter.rule', { title, minAge, maxAge, maxIncome });
+  return fullIncome < maxIncome ? `${rule} ${say('letter.lessAbove', { fullIncome })}` : rule;
+}

@@ -1,0 +1,70 @@
+// The form for a bill, which a parent sends or an officer enters.
+import { toHex } from '../../tallystick.js';
+import {
+  fileToBase64,
+  form,
+  fromBase64,
+  inputField,
+  moneyField,
+  parseCents,
+  pastDayField,
+  refuse,
+  selectField,
+} from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @typedef {'SCHOOL_FUND' | 'TRIP' | 'PRESCRIBED_CLOTHES' | 'OTHER'} Expense */
+/** @typedef {{salt: string, expense: string, date: string, cents: number}} ClaimTerms */
+
+/** @type {Expense[]} */
+const EXPENSES = ['TRIP', 'SCHOOL_FUND', 'PRESCRIBED_CLOTHES', 'OTHER'];
+const SALT_SIZE = 32;
+const MAX_PHOTO_PIXELS = 1_600;
+const JPEG_QUALITY = 0.7;
+
+/**
+ * @param {boolean} needsPhoto
+ * @param {(terms: ClaimTerms, photo: string) => Promise<void>} send gets the photo in Base64, or none
+ * @returns {HTMLElement}
+ */
+export function billForm(needsPhoto, send) {
+  const salt = toHex(crypto.getRandomValues(new Uint8Array(SALT_SIZE))); // fixed, so pressing twice makes one request
+  const fields = [
+    selectField(t('bill.expense'), 'expense', Object.fromEntries(EXPENSES.map((one) => [one, t(`expense.${one}`)]))),
+    moneyField(t('bill.amount'), 'amount'),
+    pastDayField(t('bill.date'), 'date'),
+    needsPhoto && inputField(t('bill.photo'), 'photo', { type: 'file', accept: 'image/*' }),
+  ];
+  return form(fields, {
+    label: t('request.send'),
+    run: async ({ expense, amount, date }, { photo }) =>
+      send({ salt, expense, date, cents: parseCents(amount) }, photo ? await fileToBase64(await shrink(photo)) : ''),
+  });
+}
+
+/**
+ * As `ClaimTerms.request`.
+ * @param {ClaimTerms} terms
+ * @param {string} right
+ * @param {string} photo in Base64
+ * @returns {Promise<string>}
+ */
+export async function requestHash({ salt, expense, date, cents }, right, photo) {
+  /** @param {BufferSource} bytes */
+  const hash = async (bytes) => toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', bytes)));
+  const parts = ['claim', salt, right, expense, date, cents, await hash(fromBase64(photo))];
+  return hash(new TextEncoder().encode(parts.join(' ')));
+}
+
+/**
+ * Draws a photo again as a small JPEG. That also removes its metadata, such as the place where it was taken.
+ * @param {File} photo
+ */
+async function shrink(photo) {
+  const image = await createImageBitmap(photo).catch(() => refuse('BadPhoto'));
+  const scale = Math.min(1, MAX_PHOTO_PIXELS / Math.max(image.width, image.height));
+  const canvas = new OffscreenCanvas(image.width * scale, image.height * scale);
+  const context = canvas.getContext('2d') ?? refuse('BadPhoto');
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return canvas.convertToBlob({ type: 'image/jpeg', quality: JPEG_QUALITY });
+}

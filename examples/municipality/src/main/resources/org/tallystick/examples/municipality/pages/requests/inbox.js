@@ -1,0 +1,119 @@
+// The requests for school costs, the questions and the complaints that wait for an officer.
+/** @import { Child } from '../../parts.js' */
+/** @import { FormAction } from '../kit/forms.js' */
+/** @import { ClaimView, ComplaintView, QuestionView } from './lines.js' */
+import {
+  buttons,
+  card,
+  el,
+  form,
+  formatDay,
+  formatList,
+  formatMoment,
+  formatMoney,
+  fromBase64,
+  link,
+  note,
+  read,
+  refuse,
+  saveAndRedraw,
+  textArea,
+} from '../kit/kit.js';
+import { complaintSubject } from './lines.js';
+import { t } from './texts.js';
+
+/** With any other advice, the program advises to decline. */
+const ADVICE_TO_APPROVE = ['MEETS_RULES', 'SPOT_CHECK', 'PAID_AUTOMATICALLY'];
+
+/** @returns {Promise<Child>} */
+export async function drawInbox() {
+  const { claims, questions } = await read('ShowInbox');
+  if (claims.length === 0 && questions.length === 0) {
+    return card(null, t('inbox.empty'));
+  }
+  return el('div.halves', questions.map(questionCard), claims.map(claimCard));
+}
+
+/** @param {ClaimView} claim */
+function claimCard(claim) {
+  const advisesApproval = ADVICE_TO_APPROVE.includes(claim.advice);
+  return card(
+    `${t(`expense.${claim.expense}`)}: ${formatMoney(claim.cents)}`,
+    el('p', link(`office/family?id=${claim.household}`, claim.member), `, ${formatDay(claim.date)}`),
+    claim.hasPhoto && buttons({ label: t('inbox.showBill'), run: () => billPhoto(claim.id) }),
+    advisesApproval ? note('good', t('inbox.adviceApprove')) : note('warn', t('inbox.adviceDecline')),
+    claim.order
+      ? el('p', link(`office/order?id=${claim.order}`, t('inbox.waitsForColleague')))
+      : decisionForm(claim.id, advisesApproval, t(`advice.${claim.advice}`)),
+  );
+}
+
+/**
+ * The advised decision comes first. The other one needs a reason in the officer's own words.
+ * @param {string} id of the request
+ * @param {boolean} advisesApproval
+ * @param {string} advisedReason
+ */
+function decisionForm(id, advisesApproval, advisedReason) {
+  /**
+   * @param {boolean} approved
+   * @returns {FormAction}
+   */
+  const decision = (approved) => ({
+    label: approved ? t('inbox.approve') : t('inbox.decline'),
+    run({ reason }) {
+      if (approved !== advisesApproval && reason === advisedReason) {
+        return note('warn', t('inbox.ownReasonNeeded'));
+      }
+      return approved
+        ? saveAndRedraw('ApproveClaims', { claims: [{ id, reason }] })
+        : saveAndRedraw('DeclineClaim', { id, reason });
+    },
+  });
+  const field = textArea(t('inbox.reason'), 'reason', { text: advisedReason, maxLength: 500 });
+  return form(field, decision(advisesApproval), decision(!advisesApproval));
+}
+
+/**
+ * The photo is drawn on a canvas, so it never gets an address.
+ * @param {string} id of the request
+ */
+async function billPhoto(id) {
+  const jpeg = new Blob([fromBase64(await read('ShowBill', { id }))]);
+  const image = await createImageBitmap(jpeg).catch(() => refuse('BadPhoto'));
+  const attributes = { width: image.width, height: image.height, role: 'img', 'aria-label': t('bill.photo') };
+  const canvas = el('canvas.bill', attributes);
+  canvas.getContext('2d')?.drawImage(image, 0, 0);
+  return canvas;
+}
+
+/** @param {QuestionView} asked */
+function questionCard({ id, name, fromFamily, question, complaint }) {
+  const sender = fromFamily ? link(`office/family?id=${question.from}`, name) : name;
+  /** @type {FormAction} */
+  const answer = { label: t('inbox.sendAnswer'), run: ({ text }) => saveAndRedraw('AnswerQuestion', { id, text }) };
+  return card(
+    [complaint ? t('inbox.complaintFrom') : t('inbox.questionFrom'), sender],
+    el('small', formatMoment(question.at)),
+    complaint && complaintNote(complaint),
+    question.text && el('p.lead', question.text),
+    form(textArea(t('inbox.answer'), 'text', { text: question.answer }), answer, ...closings(complaint)),
+  );
+}
+
+/** @param {ComplaintView} complaint */
+function complaintNote(complaint) {
+  const names = formatList(complaint.involved.map(({ name }) => name));
+  return note('warn', complaintSubject(complaint), names && el('small', t('inbox.involved', { names })));
+}
+
+/**
+ * @param {ComplaintView} [complaint]
+ * @returns {FormAction[]}
+ */
+function closings(complaint) {
+  return (complaint ? [true, false] : []).map((isUpheld) => ({
+    label: isUpheld ? t('inbox.uphold') : t('inbox.dismiss'),
+    run: ({ text }) => saveAndRedraw('CloseComplaint', { id: complaint?.id, isUpheld, text }),
+  }));
+}

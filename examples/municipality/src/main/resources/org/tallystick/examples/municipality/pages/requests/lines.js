@@ -1,0 +1,100 @@
+// Requests, questions and complaints, as both a family and an officer see them.
+/** @import { Child } from '../../parts.js' */
+/** @import { Expense } from './bill-form.js' */
+import { town } from '../common/town.js';
+import { badge, el, formatDay, formatMoney, note, spread } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/**
+ * As `RequestOperations.ClaimView`.
+ * @typedef {object} ClaimView
+ * @property {string} id
+ * @property {string} household
+ * @property {string} right
+ * @property {string} member
+ * @property {Expense} expense
+ * @property {string} date
+ * @property {number} cents
+ * @property {boolean} hasPhoto
+ * @property {'MEETS_RULES' | 'PAID_AUTOMATICALLY' | 'SPOT_CHECK' | 'NOT_COVERED' | 'OUTSIDE_YEAR' | 'SAME_PHOTO'} advice
+ * @property {object} [payment]
+ * @property {'CLAIMED' | 'PAID' | 'CANCELLED'} [booking]
+ * @property {string} [ruling]
+ * @property {string} [order]
+ */
+
+/**
+ * As `RequestOperations.ComplaintView`.
+ * @typedef {object} ComplaintView
+ * @property {string} id
+ * @property {string} at
+ * @property {'PAYMENT' | 'PAPER' | 'BANK_ACCOUNT' | 'LETTER' | 'AT_DESK'} topic
+ * @property {string} household
+ * @property {{shop: string, cents: number, at: string}} [sale]
+ * @property {{name: string}[]} involved
+ * @property {boolean} [isUpheld]
+ */
+
+/**
+ * As `RequestOperations.QuestionView`.
+ * @typedef {object} QuestionView
+ * @property {string} id
+ * @property {string} name
+ * @property {boolean} fromFamily
+ * @property {{from: string, at: string, text: string, answer?: string}} question
+ * @property {ComplaintView} [complaint]
+ */
+
+/**
+ * What was asked, how far the request is, and why it was decided so.
+ * @param {ClaimView} claim
+ * @returns {Child}
+ */
+export function claimLine(claim) {
+  const subject = [t(`expense.${claim.expense}`), el('small', `${claim.member}, ${formatDay(claim.date)}`)];
+  return [spread(subject, el('b', formatMoney(claim.cents))), outcome(claim)];
+}
+
+/** @param {ClaimView} claim */
+function outcome({ booking, ruling, advice }) {
+  const reason = ruling && el('p', t('claim.ruling', { reason: ruling }));
+  if (booking === 'PAID') {
+    return [badge('good', t('claim.approved')), reason || el('p', t(`advice.${advice}`))];
+  }
+  if (booking !== 'CANCELLED') {
+    return badge('warn', t('claim.open'));
+  }
+  const objection = el('small', t('claim.objection', { objections: town.objections }));
+  return reason ? [badge('bad', t('claim.declined')), reason, objection] : badge('warn', t('claim.withdrawn'));
+}
+
+/**
+ * @param {ComplaintView} complaint
+ * @returns {string}
+ */
+export function complaintSubject({ topic, sale }) {
+  return t(`topic.${topic}`, { shop: sale?.shop ?? '', cents: sale?.cents ?? 0, at: sale?.at ?? 0 });
+}
+
+/**
+ * @param {ComplaintView} complaint
+ * @returns {HTMLElement}
+ */
+export function complaintBadge({ isUpheld }) {
+  if (isUpheld == null) {
+    return badge('warn', t('complaint.open'));
+  }
+  return isUpheld ? badge('good', t('complaint.upheld')) : badge('bad', t('complaint.dismissed'));
+}
+
+/**
+ * @param {QuestionView} asked
+ * @returns {Child}
+ */
+export function questionLine({ question, complaint }) {
+  return [
+    complaint && [el('b', complaintSubject(complaint)), ' ', complaintBadge(complaint)],
+    question.text && el('p', question.text),
+    question.answer ? note('good', question.answer) : el('small', t('question.noAnswer')),
+  ];
+}
