@@ -65,6 +65,7 @@ public final class TownApplication extends Application {
             String address,
             String help,
             String objections,
+            String regulation,
             String publicUrl,
             boolean isOperator,
             long height) {}
@@ -133,6 +134,7 @@ public final class TownApplication extends Application {
                 settings.address(),
                 settings.help(),
                 settings.objections(),
+                settings.regulation(),
                 settings.publicUrl().toString(),
                 town.isOperator(),
                 town.kit().ledger().head().height());

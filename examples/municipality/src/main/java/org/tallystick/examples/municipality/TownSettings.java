@@ -17,21 +17,31 @@ import org.tallystick.node.Setting;
  * @param address the sender of its letters, on one line
  * @param help where people reach a person
  * @param objections where people object to a decision
+ * @param regulation on which decisions rest, as letters name it; can be empty
  * @param iban the account from which it pays
  * @param bic of that account's bank, if the bank asks for it
  * @param publicUrl the address of the pages, which ends with {@code /app/}
  */
 public record TownSettings(
-        String name, String address, String help, String objections, String iban, Optional<String> bic, URI publicUrl) {
+        String name,
+        String address,
+        String help,
+        String objections,
+        String regulation,
+        String iban,
+        Optional<String> bic,
+        URI publicUrl) {
     private static final Option NAME = new Option("town.name", "", "The town's name as people read it");
     private static final Option ADDRESS = new Option("town.address", "", "The sender of letters, on one line");
     private static final Option HELP = new Option("town.help", "", "Where people reach a person: telephone and desk");
     private static final Option OBJECTIONS =
             new Option("town.objections", "", "Where people object to a decision; the address if empty");
+    private static final Option REGULATION =
+            new Option("town.regulation", "", "The regulation on which decisions rest, as letters name it");
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
     private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank asks for it");
 
-    static final List<Option> OPTIONS = List.of(NAME, ADDRESS, HELP, OBJECTIONS, IBAN, BIC);
+    static final List<Option> OPTIONS = List.of(NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
 
     /** Reads and checks the settings; an error names the one that is wrong. */
     static TownSettings read(Setup setup, boolean isOperator) {
@@ -47,6 +57,7 @@ public record TownSettings(
                 address,
                 values.text(HELP.key()),
                 given(values, OBJECTIONS).orElse(address),
+                values.text(REGULATION.key()),
                 isOperator ? values.read(IBAN.key(), Iban::new).value() : "",
                 given(values, BIC).map(text -> values.read(BIC.key(), TownSettings::checkedBic)),
                 pagesOf(setup.settings()));

@@ -57,11 +57,11 @@ record Claims(Town town) {
         SchemeView scheme = schemeOf(bill.right());
         Operation.require(!town.households().isBeingErased(household), "BeingErased");
         Operation.require(household.value().account().isPresent(), "NoIban");
-        Operation.require(!right.blocked(), "Blocked");
+        Operation.require(!right.blocked(), "ClaimOfBlocked");
         Operation.require(!scheme.hasEnded() && scheme.plan().state() == State.ACTIVE, "NoClaimsNow");
         Operation.require(
                 terms.cents() >= scheme.plan().terms().rules().smallest().units(), "BadAmount");
-        Operation.require(terms.cents() <= right.free().units(), "NotEnoughLeft");
+        Operation.require(terms.cents() <= right.free().units(), "ClaimAboveLeft", "left", right.free());
         Operation.require(right.claims() < MAX_OF_A_RIGHT, "TooManyRequests");
         Operation.require(
                 town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_OF_A_HOUSEHOLD,

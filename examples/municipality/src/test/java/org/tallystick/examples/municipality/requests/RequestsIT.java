@@ -99,7 +99,7 @@ class RequestsIT {
         refused(
                 "OtherRequest",
                 () -> phone.client().call(new ClaimCosts(terms(12_498), withBill.photo(), withBill.claim())));
-        refused("NotEnoughLeft", () -> phone.claim(right, Expense.TRIP, 30_001));
+        refused("ClaimAboveLeft", () -> phone.claim(right, Expense.TRIP, 30_001));
         assertThat(own().claims()).isEmpty();
 
         ClaimView claim = phone.client().call(withBill);

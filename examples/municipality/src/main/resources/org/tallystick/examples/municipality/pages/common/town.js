@@ -42,7 +42,7 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
  */
 
 /** As `TownApplication.TownFacts`. It is filled before a screen is drawn. */
-export const town = { name: '', address: '', help: '', objections: '', publicUrl: '', isOperator: true };
+export const town = { name: '', address: '', help: '', objections: '', regulation: '', publicUrl: '', isOperator: true };
 
 /**
  * Fills `town` once. It asks with a key of its own, since staff have none before they sign in. Without connection it

@@ -91,6 +91,8 @@ export default {
   'complaint.send': 'Report it',
   'complaint.sent': 'We have your report. Our answer will be on this page.',
   'complaint.made': 'You have reported this',
+  'places.tab': 'Where',
+  'places.title': 'Where you can pay',
   'help.title': 'Help',
   'dossier.Handset': 'Phone of a parent',
   'reason.UnknownCode': 'We do not know this code. Use the newest letter, or call us.',

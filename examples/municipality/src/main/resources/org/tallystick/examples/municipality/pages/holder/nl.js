@@ -91,6 +91,8 @@ export default {
   'complaint.send': 'Meld het',
   'complaint.sent': 'Wij hebben uw melding. Ons antwoord komt op deze pagina.',
   'complaint.made': 'U hebt dit gemeld',
+  'places.tab': 'Waar',
+  'places.title': 'Hier kunt u betalen',
   'help.title': 'Hulp',
   'dossier.Handset': 'Telefoon van een ouder',
   'reason.UnknownCode': 'Deze code kennen wij niet. Gebruik de nieuwste brief, of bel ons.',

@@ -1,8 +1,8 @@
 // This phone and its family. One recovery code gives the key to sign in and a key for each right, so the ledger does
 // not show which rights belong together.
-/** @import { Key, SignedStatement } from '../../tallystick.js' */
+/** @import { SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
-import { Key as Keys } from '../../tallystick.js';
+import { Key } from '../../tallystick.js';
 import {
   connectWith,
   isUnreachable,
@@ -68,7 +68,7 @@ export function keepPhone(phone) {
  */
 export async function connectAsPhone() {
   const phone = keptPhone();
-  await connectWith(await (phone ? keyOfCode(phone.code) : Keys.generate()));
+  await connectWith(await (phone ? keyOfCode(phone.code) : Key.generate()));
 }
 
 /**
@@ -84,6 +84,11 @@ export async function loadFamily() {
   } catch (error) {
     if (!isUnreachable(error)) {
       throw error;
+    }
+  }
+  for (const right of family?.members.flatMap((member) => member.rights) ?? []) {
+    if (right.card && right.card !== (await keyOfRight(right)).account) {
+      delete right.card; // an earlier phone still has it
     }
   }
   return family;

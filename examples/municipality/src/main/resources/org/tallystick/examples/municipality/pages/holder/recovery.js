@@ -40,11 +40,15 @@ export function drawNewRecoveryCode() {
 /** The code is never drawn as a QR code here, since the server would see it. */
 function recoveryCode() {
   const { code } = ownPhone();
-  const printed = () => [el('p', t('recovery.onPaper', { address: town.publicUrl })), codeBlock(code)];
+  function print() {
+    const how = el('p', t('recovery.onPaper', { address: town.publicUrl }));
+    showForPrinting(ticket(t('recovery.code'), how, codeBlock(code)));
+    return null;
+  }
   return [
     el('div.centre', codeBlock(code)),
     el('p', t('recovery.keepSecret')),
-    buttons({ label: t('recovery.print'), run: () => showForPrinting(ticket(t('recovery.code'), printed())) ?? null }),
+    buttons({ label: t('recovery.print'), run: print }),
   ];
 }
 

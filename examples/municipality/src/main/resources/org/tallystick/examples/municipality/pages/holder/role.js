@@ -2,6 +2,7 @@
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
 import { questionsCard } from '../requests/questions.js';
+import { drawPlaces } from '../shops/places.js';
 import { drawActivation, forgetCode, rememberCode } from './activation.js';
 import { drawCosts } from './costs.js';
 import { drawCredit } from './credit.js';
@@ -43,6 +44,7 @@ export async function gate() {
 /** @type {Record<string, Screen>} */
 export const screens = {
   '': { tab: t('credit.tab'), title: t('credit.title'), draw: drawCredit },
+  shops: { tab: t('places.tab'), title: t('places.title'), draw: drawPlaces },
   spent: { tab: t('spent.tab'), title: t('spent.title'), draw: drawSpent },
   help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
   costs: { under: '', title: t('costs.title'), draw: drawCosts },

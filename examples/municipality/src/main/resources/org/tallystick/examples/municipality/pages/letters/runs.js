@@ -118,5 +118,5 @@ function printForm(label, operation, run, toSheets) {
     },
   };
   const field = selectField(t('runs.language'), 'language', { nl: 'Nederlands', en: 'English' });
-  return el('div.print-run', form(field, action));
+  return form(field, action);
 }
