@@ -172,6 +172,9 @@ public interface Orders {
     /** An order; empty if the service has not filed its calls, or they are erased. Needs no database. */
     Optional<Content> find(Hash order);
 
+    /** What the ledger says of an order or a draft, also if its calls are unknown. Needs no database. */
+    Optional<Summary> summary(Hash order);
+
     /** The orders of a kind that are signed and have not ended. Needs no database. */
     List<Content> open(OrderKind kind);
 }

@@ -62,8 +62,8 @@ final class OrderStore implements Orders {
         });
     }
 
-    /** Of an order in this organisation's scope, or of a draft; also if its calls are unknown. */
-    Optional<Summary> summary(Hash id) {
+    @Override
+    public Optional<Summary> summary(Hash id) {
         return kit.query(new OrderOf(id))
                 .map(order -> summary(id, order))
                 .or(() -> filed(id).map(version -> ofDraft(id, version.value().statement())))

@@ -1,12 +1,49 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.application.Application;
-import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
 
-/** What this package adds to the application. */
+import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditOperations.WhoErased;
+
+/** The auditor's operations. Only the auditor's own node has them, and it asks nothing of the town's service. */
 public final class AuditPart {
     private AuditPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers the operations and their indexes, unless the node is the town's. */
+    public static void install(Town town, Application.Definition application) {
+        if (town.isOperator()) {
+            return;
+        }
+        addIndexes(application);
+        SchemeLines lines = new SchemeLines(town);
+        PayoutTrails payouts = new PayoutTrails(town);
+        application.read(ListFindings.class, Town.AUDITORS, (asked, request) -> new FindingList(town).page(asked));
+        application.read(ShowBooks.class, Town.AUDITORS, (asked, request) -> lines.books(asked.scheme()));
+        application.read(DivideTotal.class, Town.AUDITORS, (asked, request) -> lines.divide(asked));
+        application.read(ListLines.class, Town.AUDITORS, (asked, request) -> lines.list(asked));
+        application.read(ListPeriodTotals.class, Town.AUDITORS, (asked, request) -> payouts.periods(asked.before()));
+        application.read(ListAuditedPayouts.class, Town.AUDITORS, (asked, request) -> payouts.list(asked));
+        application.read(ListAccountChanges.class, Town.AUDITORS, (asked, request) -> new AccountChanges(town).list(asked));
+        application.read(WhoErased.class, Town.AUDITORS, (asked, request) -> new FamilyTrails(town).whoErased(asked.numbers()));
+    }
+
+    /** An event belongs to an order if its transaction has a step of that, so many queries join on transactions. */
+    private static void addIndexes(Application.Definition application) {
+        application.index("ledger_approvals_step_done_events", "transaction_id");
+        application.index("ledger_approvals_orders", "progress_at");
+        application.index("ledger_dossiers_draft_adopted_events", "version_dossier_id");
+        application.index("ledger_entitlement_granted_events", "transaction_id");
+        application.index("ledger_entitlement_letter_issued_events", "transaction_id");
+        application.index("ledger_entitlement_paid_out_events", "id_period");
+        application.index("ledger_entitlement_rights", "scheme_name");
+        application.index("ledger_entitlement_payments", "source", "number");
+        application.index("ledger_entitlement_booked_events", "payment_source", "payment_number");
+    }
 }

@@ -1,12 +1,70 @@
 package org.tallystick.examples.municipality.figures;
 
 import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.figures.Forecast.Expected;
+import java.util.List;
+import org.tallystick.application.Lists;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
+import java.util.TreeMap;
 
-/** What this package adds to the application. */
+/** The figures behind the officer's charts. They come from the projection, and name nobody. */
 public final class FiguresPart {
+    private static final String SPENT = "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
+
+    /** Counts the rights by the day of their first event of a kind. */
+    private static final String FIRSTS = "select first_day, count(*) from (select cast(min(block_time) at time zone '"
+            + Town.ZONE.getId() + "' as date) as first_day from ledger_entitlement_%s_events where scheme_name = ? group by right_) x"
+            + " group by first_day";
+
+    /** Asks the figures of a scheme. */
+    public record ShowFigures(Scheme scheme) implements Operation.Read<SchemeFigures> {}
+
+    /** The totals at the end of a week's last day. They are empty for weeks to come; {@code spent} is in cents, less refunds. */
+    public record WeekFigures(
+            LocalDate day, Optional<Long> spent, Optional<Long> rights, Optional<Long> activated, Optional<Expected> expected) {}
+
+    /** The weeks of a scheme, and how many of its rights have paid at least once, by whatever means. */
+    public record SchemeFigures(List<WeekFigures> weeks, long used) {}
+
     private FiguresPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers the operation at the town's node. */
+    public static void install(Town town, Application.Definition application) {
+        if (!town.isOperator()) {
+            return;
+        }
+        application.index("ledger_entitlement_granted_events", "scheme_name");
+        application.index("ledger_entitlement_activated_events", "scheme_name");
+        application.index("ledger_entitlement_rights", "scheme_name");
+        application.read(ShowFigures.class, Town.OFFICERS, (asked, request) -> figures(town, town.schemes().get(asked.scheme())));
+    }
+
+    private static SchemeFigures figures(Town town, SchemeView view) {
+        Lists lists = town.kit().lists();
+        String scheme = view.scheme().name();
+        SchemeWeeks days = new SchemeWeeks(
+                view.first(),
+                view.last(),
+                byDay(lists, SPENT, scheme),
+                byDay(lists, FIRSTS.formatted("granted"), scheme),
+                byDay(lists, FIRSTS.formatted("activated"), scheme));
+        String used = "select count(*) from ledger_entitlement_rights where scheme_name = ? and budget_paid > 0";
+        return new SchemeFigures(
+                days.weeks(town.today(), view.plan().totals().granted().units(), view.hasEnded()),
+                lists.select(used, row -> row.getLong(1), scheme).get(0));
+    }
+
+    private static NavigableMap<LocalDate, Long> byDay(Lists lists, String sql, String scheme) {
+        NavigableMap<LocalDate, Long> days = new TreeMap<>();
+        lists.select(sql, row -> Map.entry(row.getObject(1, LocalDate.class), row.getLong(2)), scheme)
+                .forEach(day -> days.put(day.getKey(), day.getValue()));
+        return days;
+    }
 }

@@ -1,0 +1,133 @@
+package org.tallystick.examples.municipality.audit;
+
+import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Business;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.time.Duration;
+import java.util.function.Function;
+import org.tallystick.model.Hash;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.application.Staff;
+
+/** What the rules are given. All of it comes from the ledger and the listed dossiers; every list has the oldest first. */
+final class AuditFacts {
+    private AuditFacts() {}
+
+    /** A version of a shop's dossier, from when it counted, and the order that adopted it. */
+    record ShopState(Instant since, Optional<Hash> order, Business business) {
+        String iban() {
+            return business.account().iban();
+        }
+    }
+
+    /** A shop with the versions of its dossier; at least one. */
+    record ShopTrail(AccountId account, List<ShopState> states) {
+        ShopState first() {
+            return states.get(0);
+        }
+
+        ShopState last() {
+            return states.get(states.size() - 1);
+        }
+
+        /** The first version, and each that has another IBAN than the one before. */
+        List<ShopState> accounts() {
+            return IntStream.range(0, states.size())
+                    .filter(i -> i == 0 || !states.get(i).iban().equals(states.get(i - 1).iban()))
+                    .mapToObj(states::get)
+                    .toList();
+        }
+
+        /** The account that a payout names, if the dossier had it at that moment. */
+        Optional<BankAccount> accountOf(PayoutTrail payout) {
+            return IntStream.range(0, states.size())
+                    .filter(i -> !states.get(i).since().isAfter(payout.at()))
+                    .filter(i -> i == states.size() - 1 || !states.get(i + 1).since().isBefore(payout.at()))
+                    .mapToObj(i -> states.get(i).business().account())
+                    .filter(candidate -> candidate.commitment().equals(payout.bankAccount()))
+                    .findFirst();
+        }
+    }
+
+    /** A payout, with what has happened to it since it was ordered. */
+    record PayoutTrail(
+            long period,
+            Scheme scheme,
+            AccountId payee,
+            boolean isFamily,
+            long cents,
+            Hash bankAccount,
+            Hash order,
+            Instant at,
+            List<BankStep> steps) {
+
+        Settlement settlement() {
+            return steps.isEmpty() ? Settlement.ORDERED : steps.get(steps.size() - 1).settlement();
+        }
+
+        boolean isOwedAgain() {
+            return settlement() == Settlement.RETURNED || settlement() == Settlement.REJECTED;
+        }
+    }
+
+    /** A payment with a coupon, a card, or a phone that a new letter has just opened; {@code order} made that at {@code madeAt}. */
+    record MadePayment(
+            Hash order, Instant madeAt, AccountId right, AccountId shop, long cents, Instant at, Instant schemeBegan) {}
+
+    /** Something that an order has done to a family. */
+    record FamilyEvent(Instant at, Hash order) {}
+
+    /**
+     * A private dossier, of which the auditor knows only when it changed, and which rights were granted in the same step.
+     *
+     * @param changes the adoptions after its first
+     * @param means the paper and the new letters of its rights
+     */
+    record FamilyTrail(
+            List<AccountId> rights, List<FamilyEvent> changes, List<FamilyEvent> means, Optional<FamilyEvent> erasure) {}
+
+    /** An order; {@code at} is when it last changed, and {@code isFiled} whether the service has its calls. */
+    record OrderTrail(
+            Hash id,
+            Instant at,
+            Hash preparer,
+            Optional<Hash> approver,
+            Optional<Hash> rejecter,
+            int failed,
+            boolean isFiled) {
+
+        boolean isSignedBy(Hash person) {
+            return preparer.equals(person) || approver.equals(Optional.of(person));
+        }
+    }
+
+    /** When a person's first key was enrolled. */
+    record Enrolment(Staff staff, Instant since) {}
+
+    /** Whether the second moment is not before the first, and at most some time after it. */
+    static boolean isWithin(Instant first, Instant second, Duration time) {
+        return !second.isBefore(first) && !second.isAfter(first.plus(time));
+    }
+
+    /** The items with the same key, in the order in which they come. */
+    static <T> Collection<List<T>> groups(List<T> items, Function<T, Object> key) {
+        return items.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    static <T> Instant latest(List<T> items, Function<T, Instant> time) {
+        return items.stream().map(time).max(Comparator.naturalOrder()).orElseThrow();
+    }
+}

@@ -1,0 +1,175 @@
+package org.tallystick.examples.municipality.audit;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import java.time.Instant;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.application.Staff;
+import org.tallystick.application.Orders.Summary;
+
+/** What the auditor's pages ask of the auditor's own node. Amounts are cents, also in a scheme of visits. */
+public final class AuditOperations {
+    private AuditOperations() {}
+
+    /** A shop with its name, or the pseudonym of a right. A shop without a dossier has no name. */
+    public record Party(AccountId account, boolean isShop, Optional<String> name) {}
+
+    /**
+     * Applies the rules to a year, and lists 25 findings: the gravest rule first, and then the latest.
+     *
+     * @param until the last day of the year; today by default
+     * @param rule only its findings; without one, the first three of each rule
+     */
+    public record ListFindings(Optional<LocalDate> until, Optional<FindingRule> rule, int skip)
+            implements Operation.Read<FindingPage> {}
+
+    /** How many findings a rule has. */
+    public record RuleCount(FindingRule rule, int count) {}
+
+    /** A finding, with the names behind the first ten of its accounts, orders and persons. */
+    public record ShownFinding(AuditFinding finding, List<Party> parties, List<Summary> orders, List<Staff> persons) {}
+
+    /** Some findings, the counts of all rules, and what to skip for the next page of one rule. */
+    public record FindingPage(
+            LocalDate from, LocalDate until, List<RuleCount> counts, List<ShownFinding> findings, Optional<Integer> next) {}
+
+    /** Adds up the rights, the payees' accounts and the payouts of a scheme, each from its own table. */
+    public record ShowBooks(Scheme scheme) implements Operation.Read<SchemeBooks> {}
+
+    /**
+     * Where the money of a scheme is.
+     *
+     * @param left with the holders
+     * @param owed earned by payees, and in no payout
+     * @param ordered in payouts that the bank has not debited
+     * @param debited in payouts that have left the town's account
+     * @param repaid transferred back by payees
+     * @param debt refunds that payees still owe; holders have not got these, so they are outside the equation
+     */
+    public record SchemeBooks(
+            long granted, long writtenOff, long left, long reserved, long owed, long ordered, long debited, long repaid, long debt) {
+
+        /** What has come from the budget, less what is found; 0 if the books are right. */
+        public long difference() {
+            return granted + writtenOff - (left + reserved + owed + ordered + debited - repaid);
+        }
+    }
+
+    /** A total of a scheme's plan. */
+    public enum Posting {
+        /** Grants and their corrections. */
+        GRANTED,
+        /** Payments that payees have earned. */
+        PAID,
+        /** What holders have got back. */
+        REFUNDED
+    }
+
+    /** Divides a total as it was after a block, which is that of its proof. */
+    public record DivideTotal(Scheme scheme, Posting posting, long height) implements Operation.Read<List<TotalPart>> {}
+
+    /** The lines of one month, such as {@code 2027-03}, one shop and one basis. Grants have neither, and bills no shop. */
+    public record TotalPart(String month, Optional<Party> shop, Optional<Basis> basis, long lines, long cents) {}
+
+    /**
+     * Lists the lines of a total up to a block, the oldest first.
+     *
+     * @param month such as {@code 2027-03}
+     * @param after the key of the last line that the caller has
+     * @param max from 1 to 5,000
+     */
+    public record ListLines(
+            Scheme scheme,
+            Posting posting,
+            long height,
+            Optional<String> month,
+            Optional<AccountId> shop,
+            Optional<Basis> basis,
+            Optional<AccountId> right,
+            Optional<Bytes> after,
+            int max)
+            implements Operation.Read<LinePage> {}
+
+    /**
+     * A grant, payment or refund.
+     *
+     * @param key of its event
+     * @param opening the transaction that began the payment, and has the consent
+     * @param order for a payment the order that made the paper or the phone's letter, or entered the bill; else that of the line
+     */
+    public record BookLine(
+            Bytes key,
+            Instant at,
+            long height,
+            Hash transaction,
+            long cents,
+            AccountId right,
+            Optional<PaymentId> payment,
+            Optional<AccountId> shop,
+            Optional<Basis> basis,
+            Optional<Hash> opening,
+            Optional<Hash> order) {}
+
+    /** Some lines, with the shops and orders that they name. */
+    public record LinePage(List<BookLine> lines, List<Party> shops, List<Summary> orders, boolean hasMore) {}
+
+    /** Lists 50 periods of payouts, the latest first. */
+    public record ListPeriodTotals(Optional<Long> before) implements Operation.Read<List<PeriodTotals>> {}
+
+    /** A period with the cents of its payouts: in all, without a debit, and returned or rejected. */
+    public record PeriodTotals(long period, Optional<Instant> closed, long payouts, long total, long ordered, long undone) {}
+
+    /** Lists 500 payouts of a period, of a payee or of both; the latest period first. */
+    public record ListAuditedPayouts(Optional<Long> period, Optional<AccountId> payee, int skip)
+            implements Operation.Read<PayoutPage> {}
+
+    /** A bank account without its salt. */
+    public record ShownAccount(String holder, String iban) {
+        static ShownAccount of(BankAccount account) {
+            return new ShownAccount(account.holder(), account.iban());
+        }
+    }
+
+    /** A settlement, with the mark of the bank's entry. Without an order, the service has noted it from a statement. */
+    public record BankStep(Settlement settlement, Instant at, Hash transaction, Hash entry, Optional<Hash> order) {}
+
+    /** A payout. It has an account only if it is a shop's, and names the account that the shop's dossier had then. */
+    public record AuditedPayout(
+            long period,
+            Scheme scheme,
+            Party payee,
+            long cents,
+            Optional<ShownAccount> account,
+            Hash order,
+            Instant at,
+            List<BankStep> steps) {}
+
+    /** Some payouts, with the orders that they name. */
+    public record PayoutPage(List<AuditedPayout> payouts, List<Summary> orders, Optional<Integer> next) {}
+
+    /** Lists the changes of accounts in the year up to a day, or all those of one shop; the latest first. */
+    public record ListAccountChanges(Optional<LocalDate> until, Optional<AccountId> shop)
+            implements Operation.Read<AccountChangePage> {}
+
+    /** A shop's first or next account. For a family: a payout, with its order, that went elsewhere than the one before. */
+    public record AccountChange(
+            Instant at, Party payee, Optional<ShownAccount> before, Optional<ShownAccount> after, Optional<Summary> order) {}
+
+    /** The changes from one day to another. */
+    public record AccountChangePage(LocalDate from, LocalDate until, List<AccountChange> changes) {}
+
+    /** Finds the officers' orders behind at most 100 erasures. Those at the end of a term have none. */
+    public record WhoErased(List<Long> numbers) implements Operation.Read<List<ErasedBy>> {}
+
+    /** The order behind an erasure. */
+    public record ErasedBy(long number, Summary order) {}
+}

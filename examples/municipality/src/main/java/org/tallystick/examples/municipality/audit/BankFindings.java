@@ -1,0 +1,67 @@
+package org.tallystick.examples.municipality.audit;
+
+import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+
+import org.tallystick.model.AccountId;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+
+/** The rules about what the bank is said to have done. The ledger cannot know that; the auditor must ask the bank. */
+final class BankFindings {
+    static final Duration DEBIT_DUE = Duration.ofDays(14);
+
+    private record Settled(PayoutTrail payout, BankStep step) {}
+
+    private BankFindings() {}
+
+    static List<AuditFinding> of(List<PayoutTrail> payouts, Instant now) {
+        List<AuditFinding> found = new ArrayList<>();
+        List<Settled> byOrders = payouts.stream()
+                .flatMap(payout -> payout.steps().stream().map(step -> new Settled(payout, step)))
+                .filter(settled -> settled.step().order().isPresent())
+                .toList();
+        Map<AccountId, List<PayoutTrail>> byPayee = payouts.stream().collect(Collectors.groupingBy(PayoutTrail::payee));
+        for (List<Settled> group : AuditFacts.groups(byOrders, settled -> List.of(settled.step().order(), isDebit(settled)))) {
+            List<PayoutTrail> again = group.stream()
+                    .filter(settled -> !isDebit(settled))
+                    .flatMap(settled -> repetition(settled, byPayee.get(settled.payout().payee())).stream())
+                    .toList();
+            FindingRule undone = again.isEmpty() ? FindingRule.PAYOUT_RETURNED : FindingRule.PAID_AGAIN;
+            Instant settledAt = AuditFacts.latest(group, settled -> settled.step().at());
+            found.add(AuditFinding.of(
+                            isDebit(group.get(0)) ? FindingRule.SETTLED_BY_HAND : undone,
+                            again.isEmpty() ? settledAt : AuditFacts.latest(again, PayoutTrail::at))
+                    .by(group.get(0).step().order().stream())
+                    .paying(again)
+                    .paying(group.stream().map(Settled::payout).toList()));
+        }
+        List<PayoutTrail> overdue = payouts.stream()
+                .filter(payout -> payout.settlement() == Settlement.ORDERED)
+                .filter(payout -> payout.at().plus(DEBIT_DUE).isBefore(now))
+                .toList();
+        for (List<PayoutTrail> ofPeriod : AuditFacts.groups(overdue, PayoutTrail::period)) {
+            found.add(AuditFinding.of(FindingRule.PAYOUT_NOT_DEBITED, ofPeriod.get(0).at()).paying(ofPeriod));
+        }
+        return found;
+    }
+
+    private static boolean isDebit(Settled settled) {
+        return settled.step().settlement() == Settlement.DEBITED;
+    }
+
+    /** The first payout that can hold the amount again. */
+    private static Optional<PayoutTrail> repetition(Settled undone, List<PayoutTrail> ofPayee) {
+        return ofPayee.stream()
+                .filter(later -> later.scheme().equals(undone.payout().scheme()))
+                .filter(later -> later.period() > undone.payout().period())
+                .filter(later -> !later.at().isBefore(undone.step().at()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,71 @@
+package org.tallystick.examples.municipality.audit;
+
+import org.tallystick.model.AccountId;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
+import java.util.Map;
+import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+
+/** The rules about paper and new letters: officers have had these in their hands, and could have spent them. */
+final class PaperFindings {
+    static final Duration AT_ONCE = Duration.ofDays(1);
+    static final long MUCH_CENTS = 10_000;
+    static final long SOME_CENTS = 5_000;
+
+    /** For how long a shop is new. */
+    static final Duration NEW_FOR = Duration.ofDays(30);
+
+    /** Shops that have come by this time after a scheme began are its first, and never new in it. */
+    static final Duration FIRST_SHOPS = Duration.ofDays(7);
+
+    private PaperFindings() {}
+
+    /** {@code takings} has the cents of all payments at each shop in the same time. */
+    static List<AuditFinding> of(List<MadePayment> payments, Map<AccountId, ShopTrail> shops, Map<AccountId, Long> takings) {
+        List<AuditFinding> found = new ArrayList<>();
+        for (List<MadePayment> ofOrder : AuditFacts.groups(payments, MadePayment::order)) {
+            List<MadePayment> atNew = ofOrder.stream().filter(payment -> isNew(shops.get(payment.shop()), payment)).toList();
+            AuditFacts.groups(atNew, MadePayment::shop).stream()
+                    .filter(atShop -> isMostOf(atShop, sum(ofOrder)))
+                    .forEach(atShop -> found.add(finding(FindingRule.SPENT_AT_NEW_SHOP, atShop)));
+            List<MadePayment> soon = ofOrder.stream()
+                    .filter(payment -> payment.at().isBefore(payment.madeAt().plus(AT_ONCE)))
+                    .toList();
+            if (sum(soon) >= MUCH_CENTS) {
+                found.add(finding(FindingRule.SPENT_AT_ONCE, soon));
+            }
+        }
+        AuditFacts.groups(payments, MadePayment::shop).stream()
+                .filter(atShop -> isMostOf(atShop, takings.getOrDefault(atShop.get(0).shop(), 0L)))
+                .forEach(atShop -> found.add(finding(FindingRule.SHOP_LIVES_ON_PAPER, atShop)));
+        return found;
+    }
+
+    /** A shop without a dossier counts as new. */
+    private static boolean isNew(ShopTrail shop, MadePayment payment) {
+        if (shop == null) {
+            return true;
+        }
+        Instant since = shop.first().since();
+        return since.isAfter(payment.schemeBegan().plus(FIRST_SHOPS)) && payment.at().isBefore(since.plus(NEW_FOR));
+    }
+
+    private static boolean isMostOf(List<MadePayment> part, long whole) {
+        return sum(part) >= SOME_CENTS && 2 * sum(part) > whole;
+    }
+
+    private static long sum(List<MadePayment> payments) {
+        return payments.stream().mapToLong(MadePayment::cents).sum();
+    }
+
+    private static AuditFinding finding(FindingRule rule, List<MadePayment> payments) {
+        return AuditFinding.of(rule, AuditFacts.latest(payments, MadePayment::at))
+                .worth(sum(payments), payments.size())
+                .about(payments.stream().map(MadePayment::shop))
+                .about(payments.stream().map(MadePayment::right))
+                .by(payments.stream().map(MadePayment::order));
+    }
+}

@@ -1,0 +1,135 @@
+package org.tallystick.examples.municipality.audit;
+
+import org.tallystick.model.AccountId;
+import java.util.stream.Collectors;
+import java.time.Duration;
+import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.Town;
+
+/** Reads a year's orders, persons, payments with paper, refunds and raises. */
+record YearRecords(Town town, AuditYear year) {
+    /** For how long the payments of a phone count as those of the new letter that opened it. */
+    private static final Duration LETTER_IS_NEW = Duration.ofDays(30);
+
+    private static final String ORDERS = """
+            select o.id, o.progress_at, o.preparer_person, o.approver_person, o.rejecter_person, o.progress_failed, h.id
+            from ledger_approvals_orders o left join ledger_dossiers_heads h on h.id = o.id and h.organisation = o.office_scope
+            where o.progress_at >= ? and o.progress_at < ? and o.office_scope = ? order by o.progress_at""";
+
+    private static final String MADE = """
+            select distinct c.order_, e.block_time, p.sale_right, p.sale_payee, p.sale_amount - p.refunded + p.uncovered, p.sale_at,
+              s.terms_from, p.source, p.number
+            from ledger_entitlement_%s_events e
+            left join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id
+            left join ledger_entitlement_cards c on %s
+            left join ledger_entitlement_payments p on p.source = c.account
+            left join ledger_entitlement_plans s on s.name = p.sale_scheme_name
+            where e.block_time >= ? and e.block_time < ? and p.booking = 'PAID' and p.sale_scheme_name like ? and %s
+            order by p.sale_at""";
+
+    private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
+
+    private static final String LETTERS = MADE.formatted(
+            "letter_issued", "c.right_ = e.right_", "c.order_ = d.order_ and c.medium = 'PHONE'");
+
+    private static final String TAKINGS = """
+            select account, sum(owed + paid_out - repaid) from ledger_entitlement_balances where scheme_name in
+              (select name from ledger_entitlement_plans where terms_until >= ? and terms_from < ? and name like ?)
+            group by account""";
+
+    private static final String RAISES = """
+            select e.block_time, (e.granted_units - e.before_units) * s.terms_rules_price, e.right_, d.order_
+            from ledger_entitlement_granted_events e
+            left join ledger_entitlement_plans s on s.name = e.scheme_name
+            left join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id
+            where e.block_time >= ? and e.block_time < ? and e.scheme_name like ? and e.granted_units > e.before_units
+              and exists (select 1 from ledger_entitlement_granted_events f where f.right_ = e.right_ and f.row_key < e.row_key)
+            order by e.row_key""";
+
+    private static final String WRITE_OFFS = """
+            select e.block_time, e.amount, e.payee_account, d.order_ from ledger_entitlement_written_off_events e
+            left join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id
+            where e.block_time >= ? and e.block_time < ? and e.payee_scheme_name like ? order by e.row_key""";
+
+    private static final String UNCOVERED = """
+            select max(e.block_time), max(p.uncovered), c.payee_account, null from ledger_entitlement_counter_claims c
+            left join ledger_entitlement_payments p on p.source = c.source and p.number = c.number
+            left join ledger_entitlement_refunded_events e on e.payment_source = c.source and e.payment_number = c.number
+            where e.block_time >= ? and e.block_time < ? and c.payee_scheme_name like ?
+            group by c.payee_account, c.source, c.number order by 1""";
+
+    List<OrderTrail> orders() {
+        return town.kit().lists().select(
+                ORDERS,
+                row -> new OrderTrail(
+                        Columns.hash(row, 1), Columns.time(row, 2), Columns.hash(row, 3), Columns.hashIfAny(row, 4),
+                        Columns.hashIfAny(row, 5), row.getInt(6), row.getString(7) != null),
+                year.start(), year.end(), town.id().name());
+    }
+
+    /** When the town's first order was approved. */
+    Optional<Instant> began() {
+        String sql = "select min(approver_at) from ledger_approvals_orders where office_scope = ?";
+        return town.kit().lists().select(sql, row -> Columns.timeIfAny(row, 1), town.id().name()).get(0);
+    }
+
+    /** The persons of all years. */
+    List<Enrolment> persons() {
+        String sql = "select person, min(since) from ledger_approvals_enrolments where scope = ? group by person order by 2";
+        return town.kit().lists().select(sql, row -> Map.entry(Columns.hash(row, 1), Columns.time(row, 2)), town.id().name()).stream()
+                .map(first -> new Enrolment(new AuditNames(town).staff(first.getKey()), first.getValue()))
+                .toList();
+    }
+
+    /** The payments with paper and letters that were made in the year or shortly before, less what holders have got back. */
+    List<MadePayment> madePayments() {
+        Stream<MadePayment> ofLetters =
+                made(LETTERS).filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
+        return Stream.concat(made(PAPER), ofLetters).filter(payment -> payment.cents() > 0).toList();
+    }
+
+    private Stream<MadePayment> made(String sql) {
+        return town.kit().lists().select(
+                        sql,
+                        row -> new MadePayment(
+                                Columns.hash(row, 1), Columns.time(row, 2), Columns.account(row, 3), Columns.account(row, 4),
+                                row.getLong(5), Columns.time(row, 6), Columns.time(row, 7)),
+                        year.lookBack(), year.end(), Columns.schemesOf(town))
+                .stream();
+    }
+
+    /** What each payee has earned in the schemes that ran in the same time. */
+    Map<AccountId, Long> takings() {
+        return town.kit().lists()
+                .select(TAKINGS, row -> Map.entry(Columns.account(row, 1), row.getLong(2)), year.lookBack(), year.end(), Columns.schemesOf(town))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** The findings that need no judgement: every raise and write-off by its order, and what is uncovered now by its payee. */
+    List<AuditFinding> plainFindings() {
+        return Stream.of(
+                        AuditFinding.merged(each(FindingRule.GRANT_RAISED, RAISES), AuditFinding::orders),
+                        AuditFinding.merged(each(FindingRule.REFUND_WRITTEN_OFF, WRITE_OFFS), AuditFinding::orders),
+                        AuditFinding.merged(each(FindingRule.REFUND_UNCOVERED, UNCOVERED), AuditFinding::accounts))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<AuditFinding> each(FindingRule rule, String sql) {
+        return town.kit().lists().select(
+                sql,
+                row -> AuditFinding.of(rule, Columns.time(row, 1))
+                        .worth(row.getLong(2), 1)
+                        .about(Stream.of(Columns.account(row, 3)))
+                        .by(Columns.hashIfAny(row, 4).stream()),
+                year.start(), year.end(), Columns.schemesOf(town));
+    }
+}

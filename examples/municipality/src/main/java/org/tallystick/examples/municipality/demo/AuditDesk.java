@@ -1,0 +1,54 @@
+package org.tallystick.examples.municipality.demo;
+
+import org.tallystick.model.AccountId;
+import java.util.ArrayList;
+import org.tallystick.examples.municipality.audit.AuditFinding;
+import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
+import org.tallystick.examples.municipality.audit.FindingRule;
+import java.util.List;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
+import java.util.Optional;
+import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
+
+/** Does over HTTP, at the auditor's own node, what the auditor's first screen does. */
+public final class AuditDesk {
+    private AuditDesk() {}
+
+    /** All findings of the year up to today, once the auditor's node has every block. */
+    public static List<AuditFinding> findings(MadeUpTown town) {
+        town.catchUp();
+        List<AuditFinding> all = new ArrayList<>();
+        FindingPage first = town.auditor().call(new ListFindings(Optional.empty(), Optional.empty(), 0));
+        for (RuleCount counted : first.counts()) {
+            List<AuditFinding> shown = first.findings().stream()
+                    .map(ShownFinding::finding)
+                    .filter(finding -> finding.rule() == counted.rule())
+                    .toList();
+            all.addAll(shown.size() == counted.count() ? shown : findings(town, counted.rule()));
+        }
+        return all;
+    }
+
+    /** The same for one rule, the latest first. */
+    public static List<AuditFinding> findings(MadeUpTown town, FindingRule rule) {
+        town.catchUp();
+        List<AuditFinding> all = new ArrayList<>();
+        Optional<Integer> next = Optional.of(0);
+        while (next.isPresent()) {
+            FindingPage page = town.auditor().call(new ListFindings(Optional.empty(), Optional.of(rule), next.get()));
+            page.findings().forEach(shown -> all.add(shown.finding()));
+            next = page.next();
+        }
+        return all;
+    }
+
+    /** The rules that have found something about a shop or a right. */
+    public static List<FindingRule> rulesAbout(MadeUpTown town, AccountId account) {
+        return findings(town).stream()
+                .filter(finding -> finding.accounts().contains(account))
+                .map(AuditFinding::rule)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,45 @@
+package org.tallystick.examples.municipality.figures;
+
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+
+/**
+ * Expects that spending goes on at the average of the last eight whole weeks. The band runs from the quietest to the busiest of
+ * them. It knows no seasons and no later grants, and never passes what has been granted.
+ */
+public final class Forecast {
+    static final int WEEK = 7;
+    private static final int MIN_WEEKS = 2;
+    private static final int MAX_WEEKS = 8;
+
+    /** The cents that will have been spent in all by the end of a day. */
+    public record Expected(long low, long likely, long high) {}
+
+    private final LongSummaryStatistics weeks;
+    private final long spent;
+    private final long granted;
+
+    private Forecast(LongSummaryStatistics weeks, long spent, long granted) {
+        this.weeks = weeks;
+        this.spent = spent;
+        this.granted = granted;
+    }
+
+    /** Empty before two weeks are over. {@code wholeWeeks} has the cents of each, less refunds, the oldest first. */
+    static Optional<Forecast> of(List<Long> wholeWeeks, long spent, long granted) {
+        LongSummaryStatistics recent = wholeWeeks.stream()
+                .skip(Math.max(0, wholeWeeks.size() - MAX_WEEKS))
+                .mapToLong(cents -> Math.max(0, cents))
+                .summaryStatistics();
+        return recent.getCount() < MIN_WEEKS ? Optional.empty() : Optional.of(new Forecast(recent, spent, granted));
+    }
+
+    Expected after(long days) {
+        return new Expected(at(weeks.getMin(), days), at(weeks.getAverage(), days), at(weeks.getMax(), days));
+    }
+
+    private long at(double weekly, long days) {
+        return Math.max(spent, Math.min(granted, spent + Math.round(weekly * days / WEEK)));
+    }
+}
