@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.examples.municipality.audit.AuditOperations.AccountChange;
-import org.tallystick.examples.municipality.audit.AuditOperations.AccountChangePage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.stream.IntStream;
 import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditOperations.Party;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+import org.tallystick.examples.municipality.audit.AuditOperations.AccountChange;
+import org.tallystick.examples.municipality.audit.AuditOperations.AccountChangePage;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
+import org.tallystick.examples.municipality.audit.AuditOperations.Party;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
-import java.util.stream.Stream;
-import org.tallystick.examples.municipality.Town;
 
 /** Lists the changes of payees' accounts. */
 record AccountChanges(Town town) {
@@ -24,20 +24,32 @@ record AccountChanges(Town town) {
         Stream<AccountChange> changes = asked.shop()
                 .map(shop -> shops.find(shop).stream().flatMap(this::ofShop))
                 .orElseGet(() -> Stream.concat(
-                                shops.all().values().stream().flatMap(shop -> ofShop(shop).skip(1)), ofFamilies(year))
+                                shops.all().values().stream()
+                                        .flatMap(shop -> ofShop(shop).skip(1)),
+                                ofFamilies(year))
                         .filter(change -> year.has(change.at())));
         return new AccountChangePage(
-                year.from(), year.until(), changes.sorted(Comparator.comparing(AccountChange::at).reversed()).toList());
+                year.from(),
+                year.until(),
+                changes.sorted(Comparator.comparing(AccountChange::at).reversed())
+                        .toList());
     }
 
     private Stream<AccountChange> ofShop(ShopTrail shop) {
-        Party payee = new Party(shop.account(), true, Optional.of(shop.last().business().name()));
+        Party payee = new Party(
+                shop.account(), true, Optional.of(shop.last().business().name()));
         List<AccountChange> changes = new ArrayList<>();
         Optional<ShownAccount> before = Optional.empty();
         for (ShopState state : shop.states()) {
-            Optional<ShownAccount> after = Optional.of(ShownAccount.of(state.business().account()));
+            Optional<ShownAccount> after =
+                    Optional.of(ShownAccount.of(state.business().account()));
             if (!after.equals(before)) {
-                changes.add(new AccountChange(state.since(), payee, before, after, state.order().flatMap(town.kit().orders()::summary)));
+                changes.add(new AccountChange(
+                        state.since(),
+                        payee,
+                        before,
+                        after,
+                        state.order().flatMap(town.kit().orders()::summary)));
             }
             before = after;
         }
@@ -45,10 +57,13 @@ record AccountChanges(Town town) {
     }
 
     private Stream<AccountChange> ofFamilies(AuditYear year) {
-        List<PayoutTrail> payouts = new PayoutTrails(town).of(year).stream().filter(PayoutTrail::isFamily).toList();
+        List<PayoutTrail> payouts = new PayoutTrails(town)
+                .of(year).stream().filter(PayoutTrail::isFamily).toList();
         return AuditFacts.groups(payouts, PayoutTrail::payee).stream()
                 .flatMap(ofRight -> IntStream.range(1, ofRight.size())
-                        .filter(i -> !ofRight.get(i).bankAccount().equals(ofRight.get(i - 1).bankAccount()))
+                        .filter(i -> !ofRight.get(i)
+                                .bankAccount()
+                                .equals(ofRight.get(i - 1).bankAccount()))
                         .mapToObj(ofRight::get))
                 .map(payout -> new AccountChange(
                         payout.at(),

@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import org.tallystick.examples.municipality.BankAccount;
-import java.util.stream.Collectors;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
-import java.util.stream.Stream;
+import org.tallystick.model.AccountId;
 
 /** The rules about where payouts go. */
 final class AccountFindings {
@@ -28,10 +28,13 @@ final class AccountFindings {
                 found.addAll(ofRight(ofPayee));
                 continue;
             }
-            Optional<ShopTrail> shop = Optional.ofNullable(shops.get(ofPayee.get(0).payee()));
+            Optional<ShopTrail> shop =
+                    Optional.ofNullable(shops.get(ofPayee.get(0).payee()));
             ofPayee.stream()
-                    .filter(payout -> shop.flatMap(known -> known.accountOf(payout)).isEmpty())
-                    .map(payout -> AuditFinding.of(FindingRule.PAID_TO_UNKNOWN_ACCOUNT, payout.at()).paying(List.of(payout)))
+                    .filter(payout ->
+                            shop.flatMap(known -> known.accountOf(payout)).isEmpty())
+                    .map(payout -> AuditFinding.of(FindingRule.PAID_TO_UNKNOWN_ACCOUNT, payout.at())
+                            .paying(List.of(payout)))
                     .forEach(found::add);
         }
         return found;
@@ -43,7 +46,8 @@ final class AccountFindings {
         for (int i = 1; i < accounts.size(); i++) {
             ShopState change = accounts.get(i);
             ShopState before = accounts.get(i - 1);
-            if (accounts.subList(0, i).stream().anyMatch(earlier -> earlier.iban().equals(change.iban()))) {
+            if (accounts.subList(0, i).stream()
+                    .anyMatch(earlier -> earlier.iban().equals(change.iban()))) {
                 found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BACK, change.since())
                         .about(Stream.of(shop.account()))
                         .by(Stream.concat(before.order().stream(), change.order().stream()))
@@ -54,7 +58,9 @@ final class AccountFindings {
                     .filter(payout -> AuditFacts.isWithin(change.since(), payout.at(), SHORTLY))
                     .toList();
             if (!soon.isEmpty()) {
-                found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, soon.get(0).at())
+                found.add(AuditFinding.of(
+                                FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT,
+                                soon.get(0).at())
                         .by(change.order().stream())
                         .paying(soon));
             }
@@ -78,10 +84,13 @@ final class AccountFindings {
             if (before.bankAccount().equals(payout.bankAccount())) {
                 continue;
             }
-            if (payouts.subList(0, i).stream().anyMatch(earlier -> earlier.bankAccount().equals(payout.bankAccount()))) {
-                found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BACK, payout.at()).paying(List.of(before)));
+            if (payouts.subList(0, i).stream()
+                    .anyMatch(earlier -> earlier.bankAccount().equals(payout.bankAccount()))) {
+                found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BACK, payout.at())
+                        .paying(List.of(before)));
             } else if (!before.isOwedAgain()) {
-                found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, payout.at()).paying(List.of(payout)));
+                found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, payout.at())
+                        .paying(List.of(payout)));
             }
         }
         return found;

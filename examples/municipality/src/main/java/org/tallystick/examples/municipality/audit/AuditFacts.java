@@ -1,24 +1,23 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
-
-import org.tallystick.model.AccountId;
-import org.tallystick.examples.municipality.BankAccount;
-import org.tallystick.examples.municipality.Business;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import java.time.Duration;
-import java.util.function.Function;
-import org.tallystick.model.Hash;
 import java.time.Instant;
-import java.util.stream.IntStream;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.tallystick.application.Staff;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** What the rules are given. All of it comes from the ledger and the listed dossiers; every list has the oldest first. */
 final class AuditFacts {
@@ -44,7 +43,8 @@ final class AuditFacts {
         /** The first version, and each that has another IBAN than the one before. */
         List<ShopState> accounts() {
             return IntStream.range(0, states.size())
-                    .filter(i -> i == 0 || !states.get(i).iban().equals(states.get(i - 1).iban()))
+                    .filter(i -> i == 0
+                            || !states.get(i).iban().equals(states.get(i - 1).iban()))
                     .mapToObj(states::get)
                     .toList();
         }
@@ -53,7 +53,8 @@ final class AuditFacts {
         Optional<BankAccount> accountOf(PayoutTrail payout) {
             return IntStream.range(0, states.size())
                     .filter(i -> !states.get(i).since().isAfter(payout.at()))
-                    .filter(i -> i == states.size() - 1 || !states.get(i + 1).since().isBefore(payout.at()))
+                    .filter(i ->
+                            i == states.size() - 1 || !states.get(i + 1).since().isBefore(payout.at()))
                     .mapToObj(i -> states.get(i).business().account())
                     .filter(candidate -> candidate.commitment().equals(payout.bankAccount()))
                     .findFirst();
@@ -73,7 +74,9 @@ final class AuditFacts {
             List<BankStep> steps) {
 
         Settlement settlement() {
-            return steps.isEmpty() ? Settlement.ORDERED : steps.get(steps.size() - 1).settlement();
+            return steps.isEmpty()
+                    ? Settlement.ORDERED
+                    : steps.get(steps.size() - 1).settlement();
         }
 
         boolean isOwedAgain() {
@@ -95,7 +98,10 @@ final class AuditFacts {
      * @param means the paper and the new letters of its rights
      */
     record FamilyTrail(
-            List<AccountId> rights, List<FamilyEvent> changes, List<FamilyEvent> means, Optional<FamilyEvent> erasure) {}
+            List<AccountId> rights,
+            List<FamilyEvent> changes,
+            List<FamilyEvent> means,
+            Optional<FamilyEvent> erasure) {}
 
     /** An order; {@code at} is when it last changed, and {@code isFiled} whether the service has its calls. */
     record OrderTrail(

@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.function.Function;
-import org.tallystick.model.Hash;
 import java.time.Instant;
 import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /**
  * Something that a rule has found, with its evidence. It is a reason to ask, and no proof of a wrong.

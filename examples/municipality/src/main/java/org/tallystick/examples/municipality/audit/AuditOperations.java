@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.examples.municipality.BankAccount;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.Staff;
 import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import java.time.Instant;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.application.Staff;
-import org.tallystick.application.Orders.Summary;
 
 /** What the auditor's pages ask of the auditor's own node. Amounts are cents, also in a scheme of visits. */
 public final class AuditOperations {
@@ -40,7 +40,11 @@ public final class AuditOperations {
 
     /** Some findings, the counts of all rules, and what to skip for the next page of one rule. */
     public record FindingPage(
-            LocalDate from, LocalDate until, List<RuleCount> counts, List<ShownFinding> findings, Optional<Integer> next) {}
+            LocalDate from,
+            LocalDate until,
+            List<RuleCount> counts,
+            List<ShownFinding> findings,
+            Optional<Integer> next) {}
 
     /** Adds up the rights, the payees' accounts and the payouts of a scheme, each from its own table. */
     public record ShowBooks(Scheme scheme) implements Operation.Read<SchemeBooks> {}
@@ -56,7 +60,15 @@ public final class AuditOperations {
      * @param debt refunds that payees still owe; holders have not got these, so they are outside the equation
      */
     public record SchemeBooks(
-            long granted, long writtenOff, long left, long reserved, long owed, long ordered, long debited, long repaid, long debt) {
+            long granted,
+            long writtenOff,
+            long left,
+            long reserved,
+            long owed,
+            long ordered,
+            long debited,
+            long repaid,
+            long debt) {
 
         /** What has come from the budget, less what is found; 0 if the books are right. */
         public long difference() {
@@ -126,7 +138,8 @@ public final class AuditOperations {
     public record ListPeriodTotals(Optional<Long> before) implements Operation.Read<List<PeriodTotals>> {}
 
     /** A period with the cents of its payouts: in all, without a debit, and returned or rejected. */
-    public record PeriodTotals(long period, Optional<Instant> closed, long payouts, long total, long ordered, long undone) {}
+    public record PeriodTotals(
+            long period, Optional<Instant> closed, long payouts, long total, long ordered, long undone) {}
 
     /** Lists 500 payouts of a period, of a payee or of both; the latest period first. */
     public record ListAuditedPayouts(Optional<Long> period, Optional<AccountId> payee, int skip)
@@ -162,7 +175,11 @@ public final class AuditOperations {
 
     /** A shop's first or next account. For a family: a payout, with its order, that went elsewhere than the one before. */
     public record AccountChange(
-            Instant at, Party payee, Optional<ShownAccount> before, Optional<ShownAccount> after, Optional<Summary> order) {}
+            Instant at,
+            Party payee,
+            Optional<ShownAccount> before,
+            Optional<ShownAccount> after,
+            Optional<Summary> order) {}
 
     /** The changes from one day to another. */
     public record AccountChangePage(LocalDate from, LocalDate until, List<AccountChange> changes) {}

@@ -1,15 +1,14 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
-
 import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
-import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditOperations.WhoErased;
 
 /** The auditor's operations. Only the auditor's own node has them, and it asks nothing of the town's service. */
@@ -30,8 +29,10 @@ public final class AuditPart {
         application.read(ListLines.class, Town.AUDITORS, (asked, request) -> lines.list(asked));
         application.read(ListPeriodTotals.class, Town.AUDITORS, (asked, request) -> payouts.periods(asked.before()));
         application.read(ListAuditedPayouts.class, Town.AUDITORS, (asked, request) -> payouts.list(asked));
-        application.read(ListAccountChanges.class, Town.AUDITORS, (asked, request) -> new AccountChanges(town).list(asked));
-        application.read(WhoErased.class, Town.AUDITORS, (asked, request) -> new FamilyTrails(town).whoErased(asked.numbers()));
+        application.read(
+                ListAccountChanges.class, Town.AUDITORS, (asked, request) -> new AccountChanges(town).list(asked));
+        application.read(
+                WhoErased.class, Town.AUDITORS, (asked, request) -> new FamilyTrails(town).whoErased(asked.numbers()));
     }
 
     /** An event belongs to an order if its transaction has a step of that, so many queries join on transactions. */

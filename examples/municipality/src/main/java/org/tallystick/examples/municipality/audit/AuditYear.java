@@ -2,8 +2,8 @@ package org.tallystick.examples.municipality.audit;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.tallystick.application.Operation;
 import java.util.Optional;
+import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Town;
 
 /** The days that the rules look at, both included. A year is the most, so that their work does not grow with the ledger. */

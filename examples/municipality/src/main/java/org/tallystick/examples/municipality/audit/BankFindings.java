@@ -1,17 +1,16 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
-
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import java.util.stream.Collectors;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+import org.tallystick.model.AccountId;
 
 /** The rules about what the bank is said to have done. The ledger cannot know that; the auditor must ask the bank. */
 final class BankFindings {
@@ -28,13 +27,16 @@ final class BankFindings {
                 .filter(settled -> settled.step().order().isPresent())
                 .toList();
         Map<AccountId, List<PayoutTrail>> byPayee = payouts.stream().collect(Collectors.groupingBy(PayoutTrail::payee));
-        for (List<Settled> group : AuditFacts.groups(byOrders, settled -> List.of(settled.step().order(), isDebit(settled)))) {
+        for (List<Settled> group :
+                AuditFacts.groups(byOrders, settled -> List.of(settled.step().order(), isDebit(settled)))) {
             List<PayoutTrail> again = group.stream()
                     .filter(settled -> !isDebit(settled))
-                    .flatMap(settled -> repetition(settled, byPayee.get(settled.payout().payee())).stream())
+                    .flatMap(settled ->
+                            repetition(settled, byPayee.get(settled.payout().payee())).stream())
                     .toList();
             FindingRule undone = again.isEmpty() ? FindingRule.PAYOUT_RETURNED : FindingRule.PAID_AGAIN;
-            Instant settledAt = AuditFacts.latest(group, settled -> settled.step().at());
+            Instant settledAt =
+                    AuditFacts.latest(group, settled -> settled.step().at());
             found.add(AuditFinding.of(
                             isDebit(group.get(0)) ? FindingRule.SETTLED_BY_HAND : undone,
                             again.isEmpty() ? settledAt : AuditFacts.latest(again, PayoutTrail::at))
@@ -47,7 +49,9 @@ final class BankFindings {
                 .filter(payout -> payout.at().plus(DEBIT_DUE).isBefore(now))
                 .toList();
         for (List<PayoutTrail> ofPeriod : AuditFacts.groups(overdue, PayoutTrail::period)) {
-            found.add(AuditFinding.of(FindingRule.PAYOUT_NOT_DEBITED, ofPeriod.get(0).at()).paying(ofPeriod));
+            found.add(AuditFinding.of(
+                            FindingRule.PAYOUT_NOT_DEBITED, ofPeriod.get(0).at())
+                    .paying(ofPeriod));
         }
         return found;
     }

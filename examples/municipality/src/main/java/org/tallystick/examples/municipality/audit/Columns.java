@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Optional;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** Reads the ledger's values from a row of the projection. */
 final class Columns {

@@ -1,18 +1,18 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.time.Duration;
-import org.tallystick.examples.municipality.audit.AuditFacts.FamilyEvent;
-import org.tallystick.examples.municipality.audit.AuditFacts.FamilyTrail;
-import org.tallystick.model.Hash;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.examples.municipality.audit.AuditFacts.FamilyEvent;
+import org.tallystick.examples.municipality.audit.AuditFacts.FamilyTrail;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** The rules about families' dossiers. The auditor cannot read these, and sees only when they change. */
 final class FamilyFindings {
@@ -35,7 +35,8 @@ final class FamilyFindings {
 
     private static Optional<AuditFinding> erasedSoon(FamilyTrail family, FamilyEvent erasure) {
         List<Hash> orders = orders(
-                Stream.concat(family.means().stream(), family.changes().stream()).toList(),
+                Stream.concat(family.means().stream(), family.changes().stream())
+                        .toList(),
                 event -> AuditFacts.isWithin(event.at(), erasure.at(), BEFORE_ERASURE));
         return orders.isEmpty()
                 ? Optional.empty()

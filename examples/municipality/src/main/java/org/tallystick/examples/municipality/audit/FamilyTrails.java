@@ -1,34 +1,35 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.stream.Collectors;
-import org.tallystick.application.DossierContract.DossierId;
-import java.time.Duration;
-import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
-import org.tallystick.examples.municipality.audit.AuditOperations.ErasedBy;
-import org.tallystick.examples.municipality.audit.AuditFacts.FamilyEvent;
-import org.tallystick.examples.municipality.audit.AuditFacts.FamilyTrail;
-import org.tallystick.model.Hash;
-import org.tallystick.application.DossierContract.HeadOf;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.tallystick.application.Lists;
-import java.util.Map;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
-import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.tallystick.application.DossierContract.Shelf;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.HeadOf;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.Lists;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditFacts.FamilyEvent;
+import org.tallystick.examples.municipality.audit.AuditFacts.FamilyTrail;
+import org.tallystick.examples.municipality.audit.AuditOperations.ErasedBy;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** Reads what the ledger shows of families' dossiers: when they were adopted or erased, and which rights came with them. */
 record FamilyTrails(Town town) {
     private static final int MAX_ASKED = 100;
-    private static final String BY_ORDER = " join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id ";
+    private static final String BY_ORDER =
+            " join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id ";
 
     private static final String CHANGES = "select e.version_dossier_id, e.block_time, d.order_"
             + " from ledger_dossiers_draft_adopted_events e" + BY_ORDER + """
@@ -44,22 +45,34 @@ record FamilyTrails(Town town) {
     private static final String MEANS =
             "select e.block_time, d.order_ from ledger_entitlement_%s_events e" + BY_ORDER + "where e.right_ = ?";
 
-    private static final String ERASURES = "select e.order_, e.block_time, d.order_ from ledger_attachments_erasure_%s_events e"
-            + BY_ORDER + "join ledger_approvals_orders o on o.id = d.order_ where o.office_scope = ? and %s";
+    private static final String ERASURES =
+            "select e.order_, e.block_time, d.order_ from ledger_attachments_erasure_%s_events e" + BY_ORDER
+                    + "join ledger_approvals_orders o on o.id = d.order_ where o.office_scope = ? and %s";
 
     private record Erasure(long number, FamilyEvent event) {}
 
     /** The families that were erased, or changed twice within a few weeks. No rule finds anything in others. */
     List<FamilyTrail> of(AuditYear year) {
-        Map<Hash, List<FamilyEvent>> changes = town.kit().lists()
-                .select(CHANGES, row -> Map.entry(Columns.hash(row, 1), event(row, 2)), year.lookBack(), year.end(), town.id().name())
+        Map<Hash, List<FamilyEvent>> changes = town
+                .kit()
+                .lists()
+                .select(
+                        CHANGES,
+                        row -> Map.entry(Columns.hash(row, 1), event(row, 2)),
+                        year.lookBack(),
+                        year.end(),
+                        town.id().name())
                 .stream()
                 .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, LinkedHashMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+                        Map.Entry::getKey,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         Map<Hash, FamilyEvent> erased = new LinkedHashMap<>();
         erasures("e.block_time >= ? and e.block_time < ?", year.start(), year.end())
-                .forEach(erasure -> dossiersIn(erasure.number()).forEach(id -> erased.putIfAbsent(id, erasure.event())));
-        return Stream.concat(erased.keySet().stream(), changes.keySet().stream().filter(id -> hasClosePair(changes.get(id))))
+                .forEach(
+                        erasure -> dossiersIn(erasure.number()).forEach(id -> erased.putIfAbsent(id, erasure.event())));
+        return Stream.concat(
+                        erased.keySet().stream(), changes.keySet().stream().filter(id -> hasClosePair(changes.get(id))))
                 .distinct()
                 .filter(this::isPrivate)
                 .map(id -> trail(id, changes.getOrDefault(id, List.of()), Optional.ofNullable(erased.get(id))))
@@ -76,10 +89,17 @@ record FamilyTrails(Town town) {
     }
 
     private Stream<Erasure> erasures(String condition, Object... values) {
-        Object[] arguments = Stream.concat(Stream.of(town.id().name()), Stream.of(values)).toArray();
-        return Stream.of("pending", "ordered").flatMap(table -> town.kit().lists()
-                .select(ERASURES.formatted(table, condition), row -> new Erasure(row.getLong(1), event(row, 2)), arguments)
-                .stream());
+        Object[] arguments =
+                Stream.concat(Stream.of(town.id().name()), Stream.of(values)).toArray();
+        return Stream.of("pending", "ordered")
+                .flatMap(table -> town
+                        .kit()
+                        .lists()
+                        .select(
+                                ERASURES.formatted(table, condition),
+                                row -> new Erasure(row.getLong(1), event(row, 2)),
+                                arguments)
+                        .stream());
     }
 
     private Stream<Hash> dossiersIn(long erasure) {
@@ -93,11 +113,13 @@ record FamilyTrails(Town town) {
     private static boolean hasClosePair(List<FamilyEvent> changes) {
         Duration around = AccountFindings.SHORTLY.multipliedBy(2);
         return IntStream.range(1, changes.size())
-                .anyMatch(i -> AuditFacts.isWithin(changes.get(i - 1).at(), changes.get(i).at(), around));
+                .anyMatch(i -> AuditFacts.isWithin(
+                        changes.get(i - 1).at(), changes.get(i).at(), around));
     }
 
     private boolean isPrivate(Hash id) {
-        return town.kit().query(new HeadOf(new DossierId(town.id().name(), id)))
+        return town.kit()
+                .query(new HeadOf(new DossierId(town.id().name(), id)))
                 .filter(head -> head.shelf() == Shelf.PRIVATE_GUARDED)
                 .isPresent();
     }

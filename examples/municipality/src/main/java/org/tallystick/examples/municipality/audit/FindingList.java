@@ -1,21 +1,31 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.stream.Collectors;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
-import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
-import java.util.function.Function;
 import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import java.util.Map;
-import org.tallystick.application.Operation;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
-import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
-import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
-import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
+import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
+import org.tallystick.examples.municipality.requests.Complaint;
+import org.tallystick.model.AccountId;
 
 /** Applies all rules to a year. Nothing is stored, so nobody can mark a finding as seen, or make it go away. */
 record FindingList(Town town) {
@@ -28,15 +38,18 @@ record FindingList(Town town) {
         AuditYear year = AuditYear.upTo(asked.until(), town.today());
         Map<FindingRule, List<AuditFinding>> byRule = all(year).collect(Collectors.groupingBy(AuditFinding::rule));
         Function<FindingRule, List<AuditFinding>> of = rule -> byRule.getOrDefault(rule, List.of());
-        List<RuleCount> counts =
-                Stream.of(FindingRule.values()).map(rule -> new RuleCount(rule, of.apply(rule).size())).toList();
+        List<RuleCount> counts = Stream.of(FindingRule.values())
+                .map(rule -> new RuleCount(rule, of.apply(rule).size()))
+                .toList();
         List<ShownFinding> page = asked.rule()
                 .map(rule -> of.apply(rule).stream().skip(asked.skip()).limit(PAGE))
-                .orElseGet(() -> Stream.of(FindingRule.values()).flatMap(rule -> of.apply(rule).stream().limit(FIRST_OF_RULE)))
+                .orElseGet(() -> Stream.of(FindingRule.values())
+                        .flatMap(rule -> of.apply(rule).stream().limit(FIRST_OF_RULE)))
                 .map(this::shown)
                 .toList();
         int end = asked.skip() + page.size();
-        Optional<Integer> next = asked.rule().filter(rule -> end < of.apply(rule).size()).map(rule -> end);
+        Optional<Integer> next =
+                asked.rule().filter(rule -> end < of.apply(rule).size()).map(rule -> end);
         return new FindingPage(year.from(), year.until(), counts, page, next);
     }
 
@@ -46,15 +59,43 @@ record FindingList(Town town) {
         List<PayoutTrail> payouts = new PayoutTrails(town).of(year);
         return Stream.of(
                         AccountFindings.of(shops, payouts),
-                        ShopFindings.of(shops.values()),
+                        TwinFindings.of(shops.values()),
                         PaperFindings.of(records.madePayments(), shops, records.takings()),
                         BankFindings.of(payouts, town.kit().now()),
                         FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
                         StaffFindings.of(records.orders(), records.persons(), records.began()),
-                        records.plainFindings())
+                        records.plainFindings(),
+                        complaints(year))
                 .flatMap(List::stream)
                 .filter(finding -> year.has(finding.at()))
                 .sorted(Comparator.comparing(AuditFinding::at).reversed());
+    }
+
+    /** All of the year, also those that officers have closed: they may be the ones complained of. */
+    private List<AuditFinding> complaints(AuditYear year) {
+        List<AuditFinding> found = new ArrayList<>();
+        Optional<Long> next = Optional.of(0L);
+        while (next.isPresent()
+                && (found.isEmpty() || found.get(found.size() - 1).at().isAfter(year.start()))) {
+            Dossiers.Page<Complaint> page = town.dossiers().newest(Complaint.class, next.get(), Dossiers.MAX_PAGE);
+            page.versions().forEach(complaint -> found.add(findingOf(complaint.value(), complaint.at())));
+            next = page.next();
+        }
+        return found;
+    }
+
+    private AuditFinding findingOf(Complaint complaint, Instant at) {
+        Optional<Card> card = complaint.card().flatMap(account -> town.kit().query(new CardOf(account)));
+        Optional<Sale> sale = complaint
+                .card()
+                .flatMap(account -> complaint.payment().map(number -> new PaymentId(account, number)))
+                .flatMap(id -> town.kit().query(new PaymentOf(id)))
+                .map(Payment::sale);
+        return AuditFinding.of(FindingRule.COMPLAINT, at)
+                .worth(sale.map(disputed -> disputed.amount().units()).orElse(0L), 1)
+                .about(Stream.concat(sale.map(Sale::payee).stream(), card.map(Card::right).stream()))
+                .by(card.map(Card::order).stream())
+                .naming(complaint.involved().stream());
     }
 
     private ShownFinding shown(AuditFinding finding) {

@@ -18,7 +18,7 @@ public enum FindingRule {
     LOOK_ALIKE_SHOPS,
     /** Two firms have had the same account. */
     SHARED_ACCOUNT,
-    /** A holder disputes a payment. */
+    /** A family says that a payment, paper, a letter or a change was not theirs. */
     COMPLAINT,
     /** Payouts were booked as returned or rejected, and then paid again. */
     PAID_AGAIN,

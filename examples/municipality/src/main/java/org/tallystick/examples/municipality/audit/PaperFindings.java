@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import java.util.Map;
+import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+import org.tallystick.model.AccountId;
 
 /** The rules about paper and new letters: officers have had these in their hands, and could have spent them. */
 final class PaperFindings {
@@ -24,10 +24,13 @@ final class PaperFindings {
     private PaperFindings() {}
 
     /** {@code takings} has the cents of all payments at each shop in the same time. */
-    static List<AuditFinding> of(List<MadePayment> payments, Map<AccountId, ShopTrail> shops, Map<AccountId, Long> takings) {
+    static List<AuditFinding> of(
+            List<MadePayment> payments, Map<AccountId, ShopTrail> shops, Map<AccountId, Long> takings) {
         List<AuditFinding> found = new ArrayList<>();
         for (List<MadePayment> ofOrder : AuditFacts.groups(payments, MadePayment::order)) {
-            List<MadePayment> atNew = ofOrder.stream().filter(payment -> isNew(shops.get(payment.shop()), payment)).toList();
+            List<MadePayment> atNew = ofOrder.stream()
+                    .filter(payment -> isNew(shops.get(payment.shop()), payment))
+                    .toList();
             AuditFacts.groups(atNew, MadePayment::shop).stream()
                     .filter(atShop -> isMostOf(atShop, sum(ofOrder)))
                     .forEach(atShop -> found.add(finding(FindingRule.SPENT_AT_NEW_SHOP, atShop)));
@@ -39,7 +42,8 @@ final class PaperFindings {
             }
         }
         AuditFacts.groups(payments, MadePayment::shop).stream()
-                .filter(atShop -> isMostOf(atShop, takings.getOrDefault(atShop.get(0).shop(), 0L)))
+                .filter(atShop ->
+                        isMostOf(atShop, takings.getOrDefault(atShop.get(0).shop(), 0L)))
                 .forEach(atShop -> found.add(finding(FindingRule.SHOP_LIVES_ON_PAPER, atShop)));
         return found;
     }
@@ -50,7 +54,8 @@ final class PaperFindings {
             return true;
         }
         Instant since = shop.first().since();
-        return since.isAfter(payment.schemeBegan().plus(FIRST_SHOPS)) && payment.at().isBefore(since.plus(NEW_FOR));
+        return since.isAfter(payment.schemeBegan().plus(FIRST_SHOPS))
+                && payment.at().isBefore(since.plus(NEW_FOR));
     }
 
     private static boolean isMostOf(List<MadePayment> part, long whole) {

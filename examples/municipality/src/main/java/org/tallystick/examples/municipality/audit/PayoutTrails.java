@@ -1,27 +1,26 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
-
-import org.tallystick.examples.municipality.audit.AuditOperations.AuditedPayout;
-import java.util.Comparator;
-import org.tallystick.model.Hash;
-import java.time.Instant;
-import java.util.List;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditOperations.Party;
-import org.tallystick.examples.municipality.audit.AuditOperations.PayoutPage;
-import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
-import org.tallystick.examples.municipality.audit.AuditOperations.PeriodTotals;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
-import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
+import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+import org.tallystick.examples.municipality.audit.AuditOperations.AuditedPayout;
+import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
+import org.tallystick.examples.municipality.audit.AuditOperations.Party;
+import org.tallystick.examples.municipality.audit.AuditOperations.PayoutPage;
+import org.tallystick.examples.municipality.audit.AuditOperations.PeriodTotals;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
+import org.tallystick.model.Hash;
 
 /** Reads periods and payouts, with each settlement and the order that booked it. */
 record PayoutTrails(Town town) {
@@ -43,38 +42,60 @@ record PayoutTrails(Town town) {
     List<PeriodTotals> periods(Optional<Long> before) {
         String sql = "select p.period, p.closed, p.payouts, p.total, " + SETTLED.formatted("'ORDERED'") + ", "
                 + SETTLED.formatted("'RETURNED', 'REJECTED'")
-                + " from ledger_entitlement_periods p where p.town_name = ? and p.period < ? order by p.period desc limit " + PERIODS;
+                + " from ledger_entitlement_periods p where p.town_name = ? and p.period < ? order by p.period desc limit "
+                + PERIODS;
         String schemes = Columns.schemesOf(town);
-        return town.kit().lists().select(
-                sql,
-                row -> new PeriodTotals(
-                        row.getLong(1), Columns.timeIfAny(row, 2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)),
-                schemes, schemes, town.id().name(), before.orElse(Long.MAX_VALUE));
+        return town.kit()
+                .lists()
+                .select(
+                        sql,
+                        row -> new PeriodTotals(
+                                row.getLong(1),
+                                Columns.timeIfAny(row, 2),
+                                row.getLong(3),
+                                row.getLong(4),
+                                row.getLong(5),
+                                row.getLong(6)),
+                        schemes,
+                        schemes,
+                        town.id().name(),
+                        before.orElse(Long.MAX_VALUE));
     }
 
     /** All payouts of the periods in which anything happened in a year, or shortly before it. */
     List<PayoutTrail> of(AuditYear year) {
         String sql = "select distinct id_period from ledger_entitlement_paid_out_events"
                 + " where block_time >= ? and block_time < ? and id_payee_scheme_name like ? order by 1";
-        return town.kit().lists().select(sql, row -> row.getLong(1), year.lookBack(), year.end(), Columns.schemesOf(town)).stream()
+        return town
+                .kit()
+                .lists()
+                .select(sql, row -> row.getLong(1), year.lookBack(), year.end(), Columns.schemesOf(town))
+                .stream()
                 .flatMap(period -> where("id_period", period).stream())
                 .toList();
     }
 
     PayoutPage list(ListAuditedPayouts asked) {
-        Operation.require(asked.skip() >= 0 && (asked.period().isPresent() || asked.payee().isPresent()), "OutOfRange");
-        List<PayoutTrail> all = asked.payee()
+        Operation.require(
+                asked.skip() >= 0
+                        && (asked.period().isPresent() || asked.payee().isPresent()),
+                "OutOfRange");
+        List<PayoutTrail> all = asked
+                .payee()
                 .map(payee -> where("id_payee_account", payee))
                 .orElseGet(() -> where("id_period", asked.period().orElseThrow()))
                 .stream()
                 .filter(payout -> asked.period().orElse(payout.period()) == payout.period())
                 .sorted(Comparator.comparingLong(PayoutTrail::period).reversed().thenComparing(PayoutTrail::isFamily))
                 .toList();
-        List<AuditedPayout> page = all.stream().skip(asked.skip()).limit(PAGE).map(this::shown).toList();
-        Stream<Hash> orders = page.stream().flatMap(payout ->
-                Stream.concat(Stream.of(payout.order()), payout.steps().stream().flatMap(step -> step.order().stream())));
+        List<AuditedPayout> page =
+                all.stream().skip(asked.skip()).limit(PAGE).map(this::shown).toList();
+        Stream<Hash> orders = page.stream()
+                .flatMap(payout -> Stream.concat(
+                        Stream.of(payout.order()), payout.steps().stream().flatMap(step -> step.order().stream())));
         int next = asked.skip() + page.size();
-        return new PayoutPage(page, new AuditNames(town).orders(orders), Optional.of(next).filter(end -> end < all.size()));
+        return new PayoutPage(
+                page, new AuditNames(town).orders(orders), Optional.of(next).filter(end -> end < all.size()));
     }
 
     private AuditedPayout shown(PayoutTrail payout) {
@@ -82,7 +103,10 @@ record PayoutTrails(Town town) {
         return new AuditedPayout(
                 payout.period(),
                 payout.scheme(),
-                new Party(payout.payee(), !payout.isFamily(), shop.map(known -> known.last().business().name())),
+                new Party(
+                        payout.payee(),
+                        !payout.isFamily(),
+                        shop.map(known -> known.last().business().name())),
                 payout.cents(),
                 shop.flatMap(known -> known.accountOf(payout)).map(ShownAccount::of),
                 payout.order(),
@@ -91,8 +115,9 @@ record PayoutTrails(Town town) {
     }
 
     private List<PayoutTrail> where(String column, Object value) {
-        List<PayoutTrail> events =
-                town.kit().lists().select(EVENTS.formatted(column), PayoutTrails::event, value, Columns.schemesOf(town));
+        List<PayoutTrail> events = town.kit()
+                .lists()
+                .select(EVENTS.formatted(column), PayoutTrails::event, value, Columns.schemesOf(town));
         return AuditFacts.groups(events, event -> List.of(event.period(), event.scheme(), event.payee())).stream()
                 .map(PayoutTrails::joined)
                 .toList();
@@ -107,14 +132,28 @@ record PayoutTrails(Town town) {
                 : List.of(new BankStep(
                         settlement, at, Columns.hash(row, 10), Columns.hash(row, 11), Columns.hashIfAny(row, 12)));
         return new PayoutTrail(
-                row.getLong(1), new Scheme(row.getString(2)), Columns.account(row, 3), row.getString(4) != null,
-                row.getLong(5), Columns.hash(row, 6), Columns.hash(row, 7), at, steps);
+                row.getLong(1),
+                new Scheme(row.getString(2)),
+                Columns.account(row, 3),
+                row.getString(4) != null,
+                row.getLong(5),
+                Columns.hash(row, 6),
+                Columns.hash(row, 7),
+                at,
+                steps);
     }
 
     private static PayoutTrail joined(List<PayoutTrail> events) {
         PayoutTrail first = events.get(0);
         return new PayoutTrail(
-                first.period(), first.scheme(), first.payee(), first.isFamily(), first.cents(), first.bankAccount(), first.order(),
-                first.at(), events.stream().flatMap(event -> event.steps().stream()).toList());
+                first.period(),
+                first.scheme(),
+                first.payee(),
+                first.isFamily(),
+                first.cents(),
+                first.bankAccount(),
+                first.order(),
+                first.at(),
+                events.stream().flatMap(event -> event.steps().stream()).toList());
     }
 }

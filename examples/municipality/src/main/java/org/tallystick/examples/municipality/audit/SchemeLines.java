@@ -1,32 +1,32 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
-import org.tallystick.examples.municipality.audit.AuditOperations.BookLine;
-import org.tallystick.model.Bytes;
-import java.util.Comparator;
-import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
-import org.tallystick.model.Hash;
-import java.util.HashMap;
-import java.time.Instant;
-import org.tallystick.examples.municipality.audit.AuditOperations.LinePage;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
-import java.util.Map;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditOperations.Party;
-import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.examples.municipality.audit.AuditOperations.Posting;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditOperations.BookLine;
+import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
+import org.tallystick.examples.municipality.audit.AuditOperations.LinePage;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
+import org.tallystick.examples.municipality.audit.AuditOperations.Party;
+import org.tallystick.examples.municipality.audit.AuditOperations.Posting;
 import org.tallystick.examples.municipality.audit.AuditOperations.SchemeBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.TotalPart;
-import org.tallystick.examples.municipality.Town;
-import java.time.YearMonth;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** Reads the books of a scheme, and the events that make up its totals. The browser checks these against proofs. */
 record SchemeLines(Town town) {
@@ -71,11 +71,20 @@ record SchemeLines(Town town) {
     }
 
     SchemeBooks books(Scheme scheme) {
-        return town.kit().lists().select(
+        return town.kit()
+                .lists()
+                .select(
                         BOOKS,
                         row -> new SchemeBooks(
-                                row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6),
-                                row.getLong(7), row.getLong(8), row.getLong(9)),
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getLong(3),
+                                row.getLong(4),
+                                row.getLong(5),
+                                row.getLong(6),
+                                row.getLong(7),
+                                row.getLong(8),
+                                row.getLong(9)),
                         town.schemes().get(scheme).scheme().name())
                 .get(0);
     }
@@ -86,17 +95,22 @@ record SchemeLines(Town town) {
         return switch (posting) {
             case GRANTED -> List.of(new Source("granted", "(e.granted_units - e.before_units) * " + price, "true"));
             case PAID -> List.of(new Source("booked", "p.sale_amount", "e.booking = 'PAID'"));
-            case REFUNDED -> List.of(
-                    new Source("refunded", refunded, refunded + " > 0"),
-                    new Source("credited", "e.amount", "true"),
-                    new Source("written_off", "e.amount", "true"));
+            case REFUNDED ->
+                List.of(
+                        new Source("refunded", refunded, refunded + " > 0"),
+                        new Source("credited", "e.amount", "true"),
+                        new Source("written_off", "e.amount", "true"));
         };
     }
 
     /** Nothing of a scheme happens before it is made, so the events of earlier years are not read. */
     private Instant madeAt(Scheme scheme) {
         String sql = "select min(block_time) from ledger_entitlement_scheme_set_events where scheme_name = ?";
-        return town.kit().lists().select(sql, row -> Columns.timeIfAny(row, 1), scheme.name()).get(0).orElse(Instant.EPOCH);
+        return town.kit()
+                .lists()
+                .select(sql, row -> Columns.timeIfAny(row, 1), scheme.name())
+                .get(0)
+                .orElse(Instant.EPOCH);
     }
 
     List<TotalPart> divide(DivideTotal asked) {
@@ -108,16 +122,23 @@ record SchemeLines(Town town) {
                     + ") as y, extract(month from " + LOCAL_TIME + ") as m, "
                     + (source.isGrant() ? "'' as shop, '' as basis, " : SHOP + " as shop, p.sale_basis as basis, ")
                     + source.cents() + " as cents from " + source.tables() + " where " + source.condition() + " and "
-                    + source.scheme() + " = ? and e.block_height <= ? and e.block_time >= ?) x group by y, m, shop, basis order by y, m";
-            parts.addAll(town.kit().lists().select(
-                    sql,
-                    row -> new TotalPart(
-                            YearMonth.of(row.getInt(1), row.getInt(2)).toString(),
-                            text(row, 3).map(hex -> shops.computeIfAbsent(new AccountId(Hash.fromHex(hex)), names::party)),
-                            text(row, 4).map(Basis::valueOf),
-                            row.getLong(5),
-                            row.getLong(6)),
-                    asked.scheme().name(), asked.height(), madeAt(asked.scheme())));
+                    + source.scheme()
+                    + " = ? and e.block_height <= ? and e.block_time >= ?) x group by y, m, shop, basis order by y, m";
+            parts.addAll(town.kit()
+                    .lists()
+                    .select(
+                            sql,
+                            row -> new TotalPart(
+                                    YearMonth.of(row.getInt(1), row.getInt(2)).toString(),
+                                    text(row, 3)
+                                            .map(hex -> shops.computeIfAbsent(
+                                                    new AccountId(Hash.fromHex(hex)), names::party)),
+                                    text(row, 4).map(Basis::valueOf),
+                                    row.getLong(5),
+                                    row.getLong(6)),
+                            asked.scheme().name(),
+                            asked.height(),
+                            madeAt(asked.scheme())));
         }
         return parts;
     }
@@ -133,7 +154,11 @@ record SchemeLines(Town town) {
         AuditNames names = new AuditNames(town);
         return new LinePage(
                 lines,
-                lines.stream().flatMap(line -> line.shop().stream()).distinct().map(names::party).toList(),
+                lines.stream()
+                        .flatMap(line -> line.shop().stream())
+                        .distinct()
+                        .map(names::party)
+                        .toList(),
                 names.orders(lines.stream().flatMap(line -> line.order().stream())),
                 found.size() > lines.size());
     }
@@ -153,11 +178,15 @@ record SchemeLines(Town town) {
             asked.shop().ifPresent(shop -> where.put("p.sale_payee = ?", shop));
             asked.basis().ifPresent(basis -> where.put("p.sale_basis = ?", basis));
         }
-        String page = "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents() + " as cents, "
-                + source.right() + " as holder" + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
-                + " from " + source.tables() + " where " + source.condition() + " and " + String.join(" and ", where.keySet())
-                + " order by e.row_key limit " + (asked.max() + 1);
-        String ofLine = "(select d.order_ from ledger_approvals_step_done_events d where d.transaction_id = x.transaction_id)";
+        String page =
+                "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents() + " as cents, "
+                        + source.right() + " as holder"
+                        + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
+                        + " from " + source.tables() + " where " + source.condition() + " and "
+                        + String.join(" and ", where.keySet())
+                        + " order by e.row_key limit " + (asked.max() + 1);
+        String ofLine =
+                "(select d.order_ from ledger_approvals_step_done_events d where d.transaction_id = x.transaction_id)";
         String opening = "(select f.transaction_id from ledger_entitlement_booked_events f"
                 + " where f.payment_source = x.source and f.payment_number = x.number order by f.block_height, f.row_key limit 1)";
         String ofCard = "(select c.order_ from ledger_entitlement_cards c where c.account = x.source)";
@@ -166,13 +195,18 @@ record SchemeLines(Town town) {
             case PAID -> opening + ", case when x.sale_basis = 'ORDER' then " + ofLine + " else " + ofCard + " end";
             case REFUNDED -> "null, " + ofLine;
         };
-        return town.kit().lists().select("select x.*, " + more + " from (" + page + ") x", SchemeLines::line, where.values().toArray());
+        return town.kit()
+                .lists()
+                .select(
+                        "select x.*, " + more + " from (" + page + ") x",
+                        SchemeLines::line,
+                        where.values().toArray());
     }
 
     private static BookLine line(ResultSet row) throws SQLException {
         long number = row.getLong(8);
         return new BookLine(
-                Bytes.of(row.getBytes(1)),
+                Bytes.wrap(row.getBytes(1)),
                 Columns.time(row, 2),
                 row.getLong(3),
                 Columns.hash(row, 4),

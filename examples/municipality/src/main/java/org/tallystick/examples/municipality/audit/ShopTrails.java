@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.application.Dossiers;
-import org.tallystick.model.AccountId;
-import org.tallystick.examples.municipality.Business;
-import org.tallystick.model.Hash;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.application.Dossiers;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
-import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** Reads the shops' dossiers with their histories. */
 record ShopTrails(Town town) {
@@ -27,18 +27,22 @@ record ShopTrails(Town town) {
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent()) {
             Dossiers.Page<Business> page = town.dossiers().all(Business.class, next.get(), Dossiers.MAX_PAGE);
-            page.versions().forEach(shop -> find(new AccountId(shop.id())).ifPresent(trail -> shops.put(trail.account(), trail)));
+            page.versions()
+                    .forEach(shop ->
+                            find(new AccountId(shop.id())).ifPresent(trail -> shops.put(trail.account(), trail)));
             next = page.next();
         }
         return shops;
     }
 
     Optional<ShopTrail> find(AccountId shop) {
-        List<Adopted> adoptions = town.kit().lists().select(
-                ADOPTIONS,
-                row -> new Adopted(row.getInt(1), Columns.time(row, 2), Columns.hashIfAny(row, 3)),
-                shop,
-                town.id().name());
+        List<Adopted> adoptions = town.kit()
+                .lists()
+                .select(
+                        ADOPTIONS,
+                        row -> new Adopted(row.getInt(1), Columns.time(row, 2), Columns.hashIfAny(row, 3)),
+                        shop,
+                        town.id().name());
         List<ShopState> states = adoptions.stream()
                 .flatMap(adopted -> town.dossiers().version(shop.hash(), adopted.version(), Business.class).stream()
                         .map(version -> new ShopState(adopted.at(), adopted.order(), version.value())))

@@ -1,18 +1,18 @@
 package org.tallystick.examples.municipality.audit;
 
-import java.util.ArrayList;
-import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
-import org.tallystick.model.Hash;
-import java.util.HashSet;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
-import java.util.function.Predicate;
 import java.util.Set;
-import org.tallystick.application.Staff;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.tallystick.application.Staff;
+import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
+import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
+import org.tallystick.model.Hash;
 
 /** The rules about officers and their orders. */
 final class StaffFindings {
@@ -28,18 +28,29 @@ final class StaffFindings {
     static List<AuditFinding> of(List<OrderTrail> orders, List<Enrolment> persons, Optional<Instant> began) {
         List<AuditFinding> found = new ArrayList<>();
         orders.forEach(order -> found.addAll(ofOrder(order)));
-        List<OrderTrail> approved = orders.stream().filter(order -> order.approver().isPresent()).toList();
-        AuditFacts.groups(approved, order -> Set.of(order.preparer(), order.approver().orElseThrow())).stream()
+        List<OrderTrail> approved =
+                orders.stream().filter(order -> order.approver().isPresent()).toList();
+        AuditFacts.groups(
+                        approved,
+                        order -> Set.of(order.preparer(), order.approver().orElseThrow()))
+                .stream()
                 .filter(ofPair -> isClosed(ofPair, approved))
-                .forEach(ofPair -> found.add(AuditFinding.of(FindingRule.CLOSED_PAIR, AuditFacts.latest(ofPair, OrderTrail::at))
-                        .worth(0, ofPair.size())
-                        .naming(Stream.of(ofPair.get(0).preparer(), ofPair.get(0).approver().orElseThrow()))));
+                .forEach(ofPair ->
+                        found.add(AuditFinding.of(FindingRule.CLOSED_PAIR, AuditFacts.latest(ofPair, OrderTrail::at))
+                                .worth(0, ofPair.size())
+                                .naming(Stream.of(
+                                        ofPair.get(0).preparer(),
+                                        ofPair.get(0).approver().orElseThrow()))));
         Set<String> names = new HashSet<>();
         for (Enrolment enrolment : persons) {
             Staff staff = enrolment.staff();
-            boolean hasOwnName = !staff.name().isEmpty() && names.add(staff.name().toLowerCase(Locale.ROOT));
+            boolean hasOwnName =
+                    !staff.name().isEmpty() && names.add(staff.name().toLowerCase(Locale.ROOT));
             if (!hasOwnName || began.filter(enrolment.since()::isAfter).isPresent()) {
-                List<Hash> signed = orders.stream().filter(order -> order.isSignedBy(staff.person())).map(OrderTrail::id).toList();
+                List<Hash> signed = orders.stream()
+                        .filter(order -> order.isSignedBy(staff.person()))
+                        .map(OrderTrail::id)
+                        .toList();
                 found.add(AuditFinding.of(FindingRule.NEW_PERSON, enrolment.since())
                         .worth(0, signed.size())
                         .naming(Stream.of(staff.person()))
@@ -56,7 +67,9 @@ final class StaffFindings {
         if (isApproved && !order.isFiled()) {
             found.add(AuditFinding.of(FindingRule.ORDER_NOT_FILED, order.at()));
         }
-        if (order.rejecter().filter(person -> isApproved || !person.equals(order.preparer())).isPresent()) {
+        if (order.rejecter()
+                .filter(person -> isApproved || !person.equals(order.preparer()))
+                .isPresent()) {
             found.add(AuditFinding.of(FindingRule.ORDER_REJECTED, order.at()).naming(order.rejecter().stream()));
         }
         if (order.failed() > 0) {
@@ -67,10 +80,14 @@ final class StaffFindings {
 
     /** In an office of two there is nobody else to ask. */
     private static boolean isClosed(List<OrderTrail> ofPair, List<OrderTrail> all) {
-        List<Hash> pair = List.of(ofPair.get(0).preparer(), ofPair.get(0).approver().orElseThrow());
+        List<Hash> pair =
+                List.of(ofPair.get(0).preparer(), ofPair.get(0).approver().orElseThrow());
         return all.size() - ofPair.size() >= MIN_ORDERS
-                && pair.stream().allMatch(person -> count(ofPair, order -> order.preparer().equals(person)) >= MIN_ORDERS
-                        && 100L * ofPair.size() >= MIN_PERCENT * count(all, order -> order.isSignedBy(person)));
+                && pair.stream()
+                        .allMatch(person ->
+                                count(ofPair, order -> order.preparer().equals(person)) >= MIN_ORDERS
+                                        && 100L * ofPair.size()
+                                                >= MIN_PERCENT * count(all, order -> order.isSignedBy(person)));
     }
 
     private static long count(List<OrderTrail> orders, Predicate<OrderTrail> counts) {

@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.model.AccountId;
-import java.util.stream.Collectors;
 import java.time.Duration;
-import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
 import java.time.Instant;
 import java.util.List;
-import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
+import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
+import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
+import org.tallystick.model.AccountId;
 
 /** Reads a year's orders, persons, payments with paper, refunds and raises. */
 record YearRecords(Town town, AuditYear year) {
@@ -36,8 +36,8 @@ record YearRecords(Town town, AuditYear year) {
 
     private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
 
-    private static final String LETTERS = MADE.formatted(
-            "letter_issued", "c.right_ = e.right_", "c.order_ = d.order_ and c.medium = 'PHONE'");
+    private static final String LETTERS =
+            MADE.formatted("letter_issued", "c.right_ = e.right_", "c.order_ = d.order_ and c.medium = 'PHONE'");
 
     private static final String TAKINGS = """
             select account, sum(owed + paid_out - repaid) from ledger_entitlement_balances where scheme_name in
@@ -66,49 +66,88 @@ record YearRecords(Town town, AuditYear year) {
             group by c.payee_account, c.source, c.number order by 1""";
 
     List<OrderTrail> orders() {
-        return town.kit().lists().select(
-                ORDERS,
-                row -> new OrderTrail(
-                        Columns.hash(row, 1), Columns.time(row, 2), Columns.hash(row, 3), Columns.hashIfAny(row, 4),
-                        Columns.hashIfAny(row, 5), row.getInt(6), row.getString(7) != null),
-                year.start(), year.end(), town.id().name());
+        return town.kit()
+                .lists()
+                .select(
+                        ORDERS,
+                        row -> new OrderTrail(
+                                Columns.hash(row, 1),
+                                Columns.time(row, 2),
+                                Columns.hash(row, 3),
+                                Columns.hashIfAny(row, 4),
+                                Columns.hashIfAny(row, 5),
+                                row.getInt(6),
+                                row.getString(7) != null),
+                        year.start(),
+                        year.end(),
+                        town.id().name());
     }
 
     /** When the town's first order was approved. */
     Optional<Instant> began() {
         String sql = "select min(approver_at) from ledger_approvals_orders where office_scope = ?";
-        return town.kit().lists().select(sql, row -> Columns.timeIfAny(row, 1), town.id().name()).get(0);
+        return town.kit()
+                .lists()
+                .select(sql, row -> Columns.timeIfAny(row, 1), town.id().name())
+                .get(0);
     }
 
     /** The persons of all years. */
     List<Enrolment> persons() {
-        String sql = "select person, min(since) from ledger_approvals_enrolments where scope = ? group by person order by 2";
-        return town.kit().lists().select(sql, row -> Map.entry(Columns.hash(row, 1), Columns.time(row, 2)), town.id().name()).stream()
+        String sql =
+                "select person, min(since) from ledger_approvals_enrolments where scope = ? group by person order by 2";
+        return town
+                .kit()
+                .lists()
+                .select(
+                        sql,
+                        row -> Map.entry(Columns.hash(row, 1), Columns.time(row, 2)),
+                        town.id().name())
+                .stream()
                 .map(first -> new Enrolment(new AuditNames(town).staff(first.getKey()), first.getValue()))
                 .toList();
     }
 
     /** The payments with paper and letters that were made in the year or shortly before, less what holders have got back. */
     List<MadePayment> madePayments() {
-        Stream<MadePayment> ofLetters =
-                made(LETTERS).filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
-        return Stream.concat(made(PAPER), ofLetters).filter(payment -> payment.cents() > 0).toList();
+        Stream<MadePayment> ofLetters = made(LETTERS)
+                .filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
+        return Stream.concat(made(PAPER), ofLetters)
+                .filter(payment -> payment.cents() > 0)
+                .toList();
     }
 
     private Stream<MadePayment> made(String sql) {
-        return town.kit().lists().select(
+        return town
+                .kit()
+                .lists()
+                .select(
                         sql,
                         row -> new MadePayment(
-                                Columns.hash(row, 1), Columns.time(row, 2), Columns.account(row, 3), Columns.account(row, 4),
-                                row.getLong(5), Columns.time(row, 6), Columns.time(row, 7)),
-                        year.lookBack(), year.end(), Columns.schemesOf(town))
+                                Columns.hash(row, 1),
+                                Columns.time(row, 2),
+                                Columns.account(row, 3),
+                                Columns.account(row, 4),
+                                row.getLong(5),
+                                Columns.time(row, 6),
+                                Columns.time(row, 7)),
+                        year.lookBack(),
+                        year.end(),
+                        Columns.schemesOf(town))
                 .stream();
     }
 
     /** What each payee has earned in the schemes that ran in the same time. */
     Map<AccountId, Long> takings() {
-        return town.kit().lists()
-                .select(TAKINGS, row -> Map.entry(Columns.account(row, 1), row.getLong(2)), year.lookBack(), year.end(), Columns.schemesOf(town))
+        return town
+                .kit()
+                .lists()
+                .select(
+                        TAKINGS,
+                        row -> Map.entry(Columns.account(row, 1), row.getLong(2)),
+                        year.lookBack(),
+                        year.end(),
+                        Columns.schemesOf(town))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -124,12 +163,16 @@ record YearRecords(Town town, AuditYear year) {
     }
 
     private List<AuditFinding> each(FindingRule rule, String sql) {
-        return town.kit().lists().select(
-                sql,
-                row -> AuditFinding.of(rule, Columns.time(row, 1))
-                        .worth(row.getLong(2), 1)
-                        .about(Stream.of(Columns.account(row, 3)))
-                        .by(Columns.hashIfAny(row, 4).stream()),
-                year.start(), year.end(), Columns.schemesOf(town));
+        return town.kit()
+                .lists()
+                .select(
+                        sql,
+                        row -> AuditFinding.of(rule, Columns.time(row, 1))
+                                .worth(row.getLong(2), 1)
+                                .about(Stream.of(Columns.account(row, 3)))
+                                .by(Columns.hashIfAny(row, 4).stream()),
+                        year.start(),
+                        year.end(),
+                        Columns.schemesOf(town));
     }
 }

@@ -1,15 +1,15 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.model.AccountId;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.examples.municipality.audit.AuditFinding;
 import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
-import org.tallystick.examples.municipality.audit.FindingRule;
-import java.util.List;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
-import java.util.Optional;
 import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
+import org.tallystick.examples.municipality.audit.FindingRule;
+import org.tallystick.model.AccountId;
 
 /** Does over HTTP, at the auditor's own node, what the auditor's first screen does. */
 public final class AuditDesk {

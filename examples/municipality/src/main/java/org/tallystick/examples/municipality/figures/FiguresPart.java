@@ -1,26 +1,28 @@
 package org.tallystick.examples.municipality.figures;
 
-import org.tallystick.application.Application;
-import org.tallystick.examples.municipality.figures.Forecast.Expected;
-import java.util.List;
-import org.tallystick.application.Lists;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.tallystick.application.Operation;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.application.Application;
+import org.tallystick.application.Lists;
+import org.tallystick.application.Operation;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
-import java.util.TreeMap;
+import org.tallystick.examples.municipality.figures.Forecast.Expected;
 
 /** The figures behind the officer's charts. They come from the projection, and name nobody. */
 public final class FiguresPart {
-    private static final String SPENT = "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
+    private static final String SPENT =
+            "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
 
     /** Counts the rights by the day of their first event of a kind. */
     private static final String FIRSTS = "select first_day, count(*) from (select cast(min(block_time) at time zone '"
-            + Town.ZONE.getId() + "' as date) as first_day from ledger_entitlement_%s_events where scheme_name = ? group by right_) x"
+            + Town.ZONE.getId()
+            + "' as date) as first_day from ledger_entitlement_%s_events where scheme_name = ? group by right_) x"
             + " group by first_day";
 
     /** Asks the figures of a scheme. */
@@ -28,7 +30,11 @@ public final class FiguresPart {
 
     /** The totals at the end of a week's last day. They are empty for weeks to come; {@code spent} is in cents, less refunds. */
     public record WeekFigures(
-            LocalDate day, Optional<Long> spent, Optional<Long> rights, Optional<Long> activated, Optional<Expected> expected) {}
+            LocalDate day,
+            Optional<Long> spent,
+            Optional<Long> rights,
+            Optional<Long> activated,
+            Optional<Expected> expected) {}
 
     /** The weeks of a scheme, and how many of its rights have paid at least once, by whatever means. */
     public record SchemeFigures(List<WeekFigures> weeks, long used) {}
@@ -43,7 +49,10 @@ public final class FiguresPart {
         application.index("ledger_entitlement_granted_events", "scheme_name");
         application.index("ledger_entitlement_activated_events", "scheme_name");
         application.index("ledger_entitlement_rights", "scheme_name");
-        application.read(ShowFigures.class, Town.OFFICERS, (asked, request) -> figures(town, town.schemes().get(asked.scheme())));
+        application.read(
+                ShowFigures.class,
+                Town.OFFICERS,
+                (asked, request) -> figures(town, town.schemes().get(asked.scheme())));
     }
 
     private static SchemeFigures figures(Town town, SchemeView view) {

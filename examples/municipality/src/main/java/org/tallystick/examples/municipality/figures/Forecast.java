@@ -36,7 +36,8 @@ public final class Forecast {
     }
 
     Expected after(long days) {
-        return new Expected(at(weeks.getMin(), days), at(weeks.getAverage(), days), at(weeks.getMax(), days));
+        return new Expected(
+                at((double) weeks.getMin(), days), at(weeks.getAverage(), days), at((double) weeks.getMax(), days));
     }
 
     private long at(double weekly, long days) {

@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.figures;
 
-import java.util.ArrayList;
-import java.time.temporal.ChronoUnit;
-import java.util.function.Function;
-import java.util.List;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.examples.municipality.figures.FiguresPart.WeekFigures;
 
@@ -46,13 +46,15 @@ record SchemeWeeks(
                     soFar.apply(spent),
                     soFar.apply(rights),
                     soFar.apply(activated),
-                    forecast.filter(known -> !end.isBefore(today)).map(known -> known.after(ChronoUnit.DAYS.between(today, end)))));
+                    forecast.filter(known -> !end.isBefore(today))
+                            .map(known -> known.after(ChronoUnit.DAYS.between(today, end)))));
         }
         return weeks;
     }
 
     private Stream<LocalDate> starts() {
-        return Stream.iterate(first, start -> !start.isAfter(last), start -> start.plusWeeks(1)).limit(MAX_WEEKS);
+        return Stream.iterate(first, start -> !start.isAfter(last), start -> start.plusWeeks(1))
+                .limit(MAX_WEEKS);
     }
 
     private static long sum(Map<LocalDate, Long> days) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Judges whether a reader could take one name for another. It errs towards a warning. */
-final class LookAlikes {
+public final class LookAlikes {
     /** Cyrillic and Greek letters, digits and signs; below each stands the Latin letter that it resembles. */
     private static final String DISGUISES = "АВЕЅІЈКМНОРСТУХавеѕіјкмнорстухԁԛԝһпΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορτυχıłøđ01345|$@";
 
@@ -25,16 +25,28 @@ final class LookAlikes {
 
     private LookAlikes() {}
 
+    /** A name without its disguises, for comparing it with many: its words, and these run together. */
+    public record PlainName(Set<String> words, String letters) {
+        /** Takes the disguises from a name. */
+        public static PlainName of(String name) {
+            List<String> words = wordsOf(name);
+            return new PlainName(Set.copyOf(words), String.join("", words));
+        }
+
+        /** Whether a reader could take one for the other. */
+        public boolean resembles(PlainName other) {
+            int shortest = Math.min(letters.length(), other.letters.length());
+            int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_SLIP;
+            return words.equals(other.words)
+                    || (Math.abs(letters.length() - other.letters.length()) <= slips
+                            && distance(letters, other.letters) <= slips)
+                    || (shortest >= TELLING_NAME
+                            && (letters.contains(other.letters) || other.letters.contains(letters)));
+        }
+    }
+
     static boolean areAlike(String one, String other) {
-        List<String> words = wordsOf(one);
-        List<String> otherWords = wordsOf(other);
-        String letters = String.join("", words);
-        String otherLetters = String.join("", otherWords);
-        int shortest = Math.min(letters.length(), otherLetters.length());
-        int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_SLIP;
-        return Set.copyOf(words).equals(Set.copyOf(otherWords))
-                || distance(letters, otherLetters) <= slips
-                || (shortest >= TELLING_NAME && (letters.contains(otherLetters) || otherLetters.contains(letters)));
+        return PlainName.of(one).resembles(PlainName.of(other));
     }
 
     /** Whether a name has letters beyond the usual Latin ones, which may resemble those in ways that this class does not know. */

@@ -1,0 +1,52 @@
+package org.tallystick.examples.municipality.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.account;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.shop;
+import static org.tallystick.examples.municipality.audit.MadeUpFacts.state;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
+import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
+import org.tallystick.model.AccountId;
+
+class PaperFindingsTest {
+    private static final Map<AccountId, ShopTrail> SHOPS =
+            Map.of(account("old"), shop("old", state(1, "A")), account("new"), shop("new", state(100, "B")));
+
+    private static MadePayment spent(int made, int day, String shop, long cents) {
+        return new MadePayment(id("make " + made), day(made), account("right"), account(shop), cents, day(day), day(0));
+    }
+
+    private static List<FindingRule> of(long takings, MadePayment... payments) {
+        return rules(
+                PaperFindings.of(List.of(payments), SHOPS, Map.of(account("old"), takings, account("new"), takings)));
+    }
+
+    @Test
+    void aCouponThatIsSpentAtOnceAtANewShopIsFoundThreeTimes() {
+        assertThat(of(30_000, spent(100, 100, "new", 30_000)))
+                .containsExactly(
+                        FindingRule.SPENT_AT_NEW_SHOP, FindingRule.SPENT_AT_ONCE, FindingRule.SHOP_LIVES_ON_PAPER);
+    }
+
+    @Test
+    void waitingOrSplittingDoesNotHideAShopThatLivesOnPaper() {
+        assertThat(of(8_000, spent(150, 160, "new", 4_000), spent(170, 180, "new", 4_000)))
+                .containsExactly(FindingRule.SHOP_LIVES_ON_PAPER);
+    }
+
+    @Test
+    void ordinaryUseIsNoFinding() {
+        assertThat(of(900_000, spent(2, 2, "old", 9_999), spent(2, 5, "old", 20_000)))
+                .isEmpty();
+        assertThat(of(900_000, spent(90, 95, "old", 15_000), spent(90, 105, "new", 15_000)))
+                .isEmpty();
+        assertThat(of(4_999, spent(100, 100, "new", 4_999))).isEmpty();
+    }
+}
