@@ -1,0 +1,124 @@
+package org.tallystick.acceptance;
+
+import org.tallystick.examples.municipality.demo.Desk;
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
+
+/** The officer's screens for lists and families. */
+class TownFamiliesIT extends TownBrowser {
+    @ParameterizedTest
+    @ValueSource(strings = {"nl", "en"})
+    void anOfficerUploadsAListCorrectsAFamilyUndoesTheListAndErases(String spoken) throws IOException {
+        speak(spoken);
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Gezinspakket " + spoken));
+        Resident known = Residents.household(town);
+        String number = "B" + Desk.randomBsn();
+        Page page = officer(0);
+        upload(page, scheme, known, number);
+        correct(page, number);
+        undo(page);
+        foundAndErase(page, "N" + number);
+    }
+
+    private void approve(Page page) {
+        page.waitForSelector("main > .note.warn b");
+        assertThat(approveLatest().failed()).isZero();
+    }
+
+    private void upload(Page page, Scheme scheme, Resident known, String number) throws IOException {
+        String family = number + ";M. Verhoef;Sluisweg 4;9999 KT;Kerfstede;;105;";
+        String list = "Nr;Naam;Adres;Postcode;Plaats;IBAN;Inkomen;Kind;BSN;Geboortedatum\n"
+                + family + "Tess Verhoef;" + Desk.randomBsn() + ";14-3-2019\n"
+                + family + "Finn Verhoef;123;2-11-2021\n"
+                + known.household().clientNumber() + ";J. Jansen;Dorpsstraat 1;9999 AB;Kerfstede;NL69TEST0000000777;100;"
+                + "Noor Jansen;" + Desk.randomBsn() + ";00-00-2020\n";
+        go(page, "office/list?scheme=" + scheme.name());
+        choose(page, "list.csv", list.getBytes(StandardCharsets.UTF_8));
+        press(page, "Show what would change|Toon wat er verandert");
+        read(page, "Choose a column for: Client number|Kies een kolom voor: Klantnummer");
+        page.selectOption("[name=clientNumber0]", new SelectOption().setLabel("Nr"));
+        press(page, "Show what would change|Toon wat er verandert");
+        read(page, "The BSN is mistyped|Het BSN klopt niet");
+        look(page, "changes the bank account of 1 family|wijzigt de bankrekening van 1 gezin", "list");
+        assertThat(page.waitForDownload(() -> page.locator(".data > .row button").first().click()).suggestedFilename())
+                .isEqualTo(text("Remarks.csv|Opmerkingen.csv"));
+        tick(page, "sure");
+        press(page, "Ask approval of the list|Vraag akkoord voor de lijst");
+        look(page, "Changed bank accounts: 1|Gewijzigde bankrekeningen: 1", "list-order");
+        approve(page);
+    }
+
+    private void find(Page page, String search, String name) {
+        go(page, "office/families");
+        type(page, "search", search);
+        press(page, "Search|Zoek");
+        read(page, name);
+    }
+
+    private void correct(Page page, String number) throws IOException {
+        find(page, number, "M. Verhoef");
+        look(page, "Tess Verhoef", "families");
+        press(page, "M. Verhoef", "Gezinspakket.*", "Raise or lower|Verhogen of verlagen");
+        type(page, "amount", "250");
+        press(page, "Ask approval of the amount|Vraag akkoord voor het bedrag");
+        approve(page);
+        go(page, "office/family?id=" + Desk.family(town, number).id().toHex());
+        press(page, "Gezinspakket.*", "History|Geschiedenis");
+        read(page, "Changed circumstances|Gewijzigde situatie");
+        look(page, "approved by Otto de Wit|goedgekeurd door Otto de Wit", "family");
+        press(page, "Edit the family|Gezin wijzigen");
+        type(page, "address", "Kade 9, 9999 KA Kerfstede");
+        look(page, "First parent|Eerste ouder", "edit-family");
+        press(page, "Ask approval|Vraag akkoord");
+        approve(page);
+        assertThat(Desk.family(town, number).address().street()).isEqualTo("Kade");
+    }
+
+    private void undo(Page page) throws IOException {
+        go(page, "office/list");
+        press(page, "Undo|Terugdraaien");
+        look(page, "The dossier has changed since|Het dossier is intussen gewijzigd", "undo-list");
+        tick(page, "sure");
+        press(page, "Ask approval to undo|Vraag akkoord voor terugdraaien");
+        approve(page);
+    }
+
+    private void foundAndErase(Page page, String number) throws IOException {
+        go(page, "office/new-family");
+        type(page, "clientNumber", number);
+        type(page, "income", "100");
+        type(page, "address", "Brink 7, 9999 KW Kerfstede");
+        type(page, "parent0", "O. Oud");
+        press(page, "Add a child or adult|Voeg een kind of volwassene toe");
+        type(page, "name0", "O. Oud");
+        type(page, "bsn0", Desk.randomBsn());
+        page.fill("[name=born0]", "1950-02-01");
+        page.selectOption("[name=self0]", "FIRST");
+        page.getByLabel("Gezinspakket " + language).check();
+        look(page, "Grant rights in|Toekennen in", "new-family");
+        press(page, "Ask approval|Vraag akkoord");
+        approve(page);
+
+        find(page, number, "O. Oud");
+        press(page, "O. Oud", "Erase this family|Dit gezin wissen");
+        tick(page, "sure");
+        press(page, "Block all credit|Blokkeer al het tegoed");
+        read(page, "All credit is blocked|Al het tegoed is geblokkeerd");
+        press(page, "Erase this family|Dit gezin wissen");
+        tick(page, "sure");
+        look(page, "All versions, requests|Alle versies, aanvragen", "erase-family");
+        press(page, "Ask approval to erase|Vraag akkoord voor wissen");
+        approve(page);
+        go(page, "office/erased");
+        look(page, "waits until|wacht tot", "erased");
+    }
+}

@@ -1,0 +1,66 @@
+// The orders to erase, with the confirmation of each organisation that held the data.
+/** @import { Child } from '../../parts.js' */
+import { town } from '../common/town.js';
+import { badge, buttons, card, download, el, formatMoment, fromBase64, lines, linkButton } from '../kit/kit.js';
+import { live, pathInRole, read, row } from '../kit/kit.js';
+import { callOffButton } from './erase.js';
+import { t } from './texts.js';
+
+/** @typedef {{holder: {organisation: string}, word?: object, loss?: string}} Confirmation */
+
+/**
+ * As `AttachmentRecords.ErasureReceipt`.
+ * @typedef {object} Receipt
+ * @property {{number: number, at: string, dueAt: string, status: string, commitments: string[]}} order
+ * @property {Confirmation[]} words
+ */
+
+const PAGE = 50;
+const CHECK_COMMAND = 'tallystick check-proof erasure-1.proof --genesis genesis.json';
+
+/**
+ * @param {Record<string, string>} parameters `before` is the number of an order
+ * @returns {Promise<Child>}
+ */
+export function drawErasures({ before }) {
+  return live(async () => {
+    /** @type {Receipt[]} */
+    const receipts = await read('ListErasures', { before });
+    const older = receipts.length === PAGE && pathInRole('erased', { before: receipts[PAGE - 1].order.number });
+    return card(
+      null,
+      lines(receipts.map(receiptLine), t('erasures.none')),
+      older && row(linkButton(older, t('common.older'))),
+      el('small', t('erasures.howToCheck'), ' ', el('code', CHECK_COMMAND)),
+    );
+  });
+}
+
+/** @param {Receipt} receipt */
+function receiptLine({ order, words }) {
+  const heading = [
+    el('b', t('erasures.order', { number: order.number })),
+    el('small', formatMoment(order.at), ', ', t('erasures.versions', { count: order.commitments.length })),
+  ];
+  if (order.status === 'CALLED_OFF') {
+    return [heading, row(badge('warn', t('erasures.calledOff')))];
+  }
+  if (order.status === 'PENDING') {
+    const waits = row(badge('warn', t('erasures.waits', { until: order.dueAt })));
+    return [heading, waits, town.isOperator && callOffButton(order.number)];
+  }
+  const save = async () => {
+    download(`erasure-${order.number}.proof`, fromBase64(await read('ProveErasure', { number: order.number })));
+  };
+  return [heading, row(words.map(confirmationBadge)), buttons({ label: t('erasures.download'), run: save })];
+}
+
+/** @param {Confirmation} confirmation */
+function confirmationBadge({ holder: { organisation }, word, loss }) {
+  if (loss) {
+    return badge('warn', t('erasures.withLoss', { organisation }));
+  }
+  return word
+    ? badge('good', t('erasures.erased', { organisation }))
+    : badge('warn', t('erasures.notYet', { organisation }));
+}

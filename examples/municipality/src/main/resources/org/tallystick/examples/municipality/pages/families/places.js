@@ -1,0 +1,41 @@
+// The parts that other folders add to a family's screen, and the JSON that they get.
+/** @import { Child } from '../../parts.js' */
+/** @import { Address, Quantity } from '../common/town.js' */
+
+/**
+ * As `FamilyOperations.FamilyView`.
+ * @typedef {object} Family
+ * @property {string} id
+ * @property {number} version
+ * @property {string} clientNumber
+ * @property {Address} address
+ * @property {string} [iban]
+ * @property {string} [accountHolder]
+ * @property {number} income
+ * @property {{parent: 'FIRST' | 'SECOND', name: string, address?: Address}[]} parents
+ * @property {Member[]} members
+ * @property {boolean} hasDraft
+ * @property {number} [erasure]
+ */
+
+/** @typedef {{bsn: string, name: string, born: string, self?: 'FIRST' | 'SECOND', rights: Right[]}} Member */
+
+/**
+ * @typedef {object} Right
+ * @property {string} id
+ * @property {{name: string}} scheme
+ * @property {Quantity} granted
+ * @property {Quantity} left
+ * @property {Quantity} free
+ * @property {boolean} blocked
+ * @property {boolean} hasEnded
+ */
+
+/** @type {((family: Family) => Child | Promise<Child>)[]} each stands below the family's details */
+export const householdParts = [];
+
+/** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each stands below a member's rights */
+export const memberParts = [];
+
+/** @type {((family: Family, member: Member, right: Right) => Child | Promise<Child>)[]} each stands in a right */
+export const rightParts = [];

@@ -1,0 +1,86 @@
+package org.tallystick.examples.municipality.families;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Dossiers;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household;
+import java.time.Instant;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.application.Orders.Note;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.application.Secrets;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Version;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class FamilyFormsTest {
+    private static final LocalDate BORN = LocalDate.of(2019, 3, 14);
+    private static final String ADDRESS = "Dijk 1, 9999 AB Kerfstede";
+    private static final ParentForm PARENT = new ParentForm("A. Bakker", "", false);
+
+    private final FamilyForms forms = new FamilyForms(
+            (name, address) -> new Guardian(name, address, Secrets.random(), new AccountId(Secrets.random())), SampleLists.TODAY);
+
+    private static MemberForm member(String bsn, LocalDate born, Optional<Parent> self) {
+        return new MemberForm(Optional.empty(), bsn, "Zoë", born, self);
+    }
+
+    private static FamilyForm family(ParentForm parent, MemberForm... members) {
+        return new FamilyForm("7", ADDRESS, 100, List.of(parent), List.of(members));
+    }
+
+    private void refused(String reason, FamilyForm form) {
+        assertThatThrownBy(() -> forms.read(form, Optional.empty())).hasMessage(reason);
+    }
+
+    private Household withRight() {
+        Household household = forms.read(family(PARENT, member("999990019", BORN, Optional.empty())), Optional.empty());
+        return HouseholdSteps.with(household, household.members().get(0).in(new Scheme("town/pakket")));
+    }
+
+    @Test
+    void eachWrongFieldHasItsReason() {
+        MemberForm child = member("999990019", BORN, Optional.empty());
+        refused("BadClientNumber", new FamilyForm("", ADDRESS, 100, List.of(PARENT), List.of()));
+        refused("IncompleteAddress", new FamilyForm("7", "Dijk 1", 100, List.of(PARENT), List.of()));
+        refused("BadIncome", new FamilyForm("7", ADDRESS, -1, List.of(PARENT), List.of()));
+        refused("BadName", new FamilyForm("7", ADDRESS, 100, List.of(), List.of()));
+        refused("BadBsn", family(PARENT, member("999990018", BORN, Optional.empty())));
+        refused("BadBirthDate", family(PARENT, member("999990019", BORN.plusYears(20), Optional.empty())));
+        refused("MemberTwice", family(PARENT, child, member("999990020", BORN, Optional.empty())));
+        refused("BadAdult", family(PARENT, member("999990019", BORN, Optional.of(Parent.FIRST))));
+        refused("BadAdult", family(PARENT, member("999990019", BORN.minusYears(40), Optional.of(Parent.SECOND))));
+    }
+
+    @Test
+    void aCorrectedBsnKeepsItsRightsAndOnlyAnotherPersonGetsAnotherLetter() {
+        Household before = withRight();
+        MemberForm corrected = new MemberForm(Optional.of("999990019"), "999990020", "Zoë", BORN, Optional.empty());
+        Household renamed = forms.read(family(new ParentForm("A. Smit", "", false), corrected), Optional.of(before));
+        assertThat(renamed.rights()).isEqualTo(before.rights());
+        assertThat(renamed.parents().get(0).letter()).isEqualTo(before.parents().get(0).letter());
+        Household replaced = forms.read(family(new ParentForm("A. Smit", "", true), corrected), Optional.of(before));
+        assertThat(HouseholdNotes.of(List.of(new Adoption<>(Optional.of(version(before)), version(replaced)))))
+                .filteredOn(Note::isWarning)
+                .extracting(Note::key)
+                .containsExactly("families.bsns", "families.parents");
+    }
+
+    @Test
+    void aMemberWithARightCannotBeReplacedByANewOneWithTheSameBsn() {
+        assertThatThrownBy(() -> forms.read(family(PARENT, member("999990019", BORN, Optional.empty())), Optional.of(withRight())))
+                .hasMessage("MemberHasRights");
+    }
+
+    private static Version<Household> version(Household household) {
+        return new Version<>(Secrets.random(), 1, Secrets.random(), Instant.EPOCH, Dossiers.Stage.CURRENT, false, household);
+    }
+}

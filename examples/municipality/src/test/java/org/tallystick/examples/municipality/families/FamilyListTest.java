@@ -1,0 +1,125 @@
+package org.tallystick.examples.municipality.families;
+
+import org.tallystick.contract.Blob;
+import org.tallystick.model.Bytes;
+import java.nio.charset.Charset;
+import org.tallystick.application.lists.ColumnMapping;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.HashMap;
+import java.io.IOException;
+import org.tallystick.application.lists.ListSheet.Line;
+import java.util.List;
+import org.tallystick.application.lists.ListSheet;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.application.lists.ColumnMapping.Source;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.families.ListOperations.Upload;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.tallystick.examples.municipality.families.SampleLists.HEAD;
+import static org.tallystick.examples.municipality.families.SampleLists.TODAY;
+import static org.tallystick.examples.municipality.families.SampleLists.TWIN;
+import static org.tallystick.examples.municipality.families.SampleLists.ZOE;
+import static org.tallystick.examples.municipality.families.SampleLists.read;
+
+class FamilyListTest {
+    @Test
+    void everyUsualEncodingAndSeparatorGivesTheSameFamily() {
+        Charset windows = Charset.forName("windows-1252");
+        String text = HEAD + ZOE + ";;;\r\n";
+        for (FamilyList list : List.of(
+                read(text),
+                read("\uFEFFsep=;\n" + text),
+                read(text.replace(';', ',').getBytes(windows)),
+                read(("\uFEFF" + text.replace(';', '\t')).getBytes(StandardCharsets.UTF_16LE)),
+                read(HEAD + new String(ZOE.getBytes(StandardCharsets.UTF_8), windows)))) {
+            ListedPerson child = list.families().get(0).get(0);
+            assertThat(List.of(child.clientNumber(), child.parent(), child.name())).containsExactly("7", "Ö. Bakker", "Zoë");
+            assertThat(list.remarks()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Zoë, Zoe, DOUBLE_LINE, 1",
+        "Zoë, Yara, SHARED_BSN, 0",
+        "007, 8, TWO_FAMILIES, 0",
+        "0019, 0020, TWO_BSNS, 0",
+        "Zoë, '', NO_CHILD, 1",
+        "0019, 0018, BAD_BSN, 1",
+        "14-3, 30-2, BAD_DATE, 1",
+        "14-3, 3/14, BAD_DATE, 1",
+        "105%, 1.35, BAD_INCOME, 1",
+        ";;, ;NL00TEST1;, BAD_IBAN, 1",
+        ";;, ;TR330006100519786457841326;, IBAN_OUTSIDE_SEPA, 1",
+        "007, 1.2E+11, DAMAGED_CELL, 1",
+        "007, '', BAD_CLIENT_NUMBER, 1",
+        "Ö. Bakker, '', BAD_NAME, 1",
+        "9999 AB, '', BAD_ADDRESS, 1",
+        "ë, \uFFFD, DAMAGED_CELL, 1",
+        "105, 106, CONTRADICTION, 0",
+        "Dijk 1, Dijk 2, CONTRADICTION, 0"
+    })
+    void aWrongLineIsNamedAndLeftOut(String right, String wrong, Finding finding, int children) {
+        FamilyList list = read(HEAD + ZOE + ZOE.replace(right, wrong));
+        assertThat(list.remarks()).hasSize(2 - children).allMatch(remark -> remark.finding() == finding && remark.isLeftOut());
+        assertThat(list.remarks()).extracting(Remark::line).contains(3);
+        assertThat(list.families().stream().flatMap(List::stream)).hasSize(children);
+    }
+
+    @Test
+    void twinsAreTwoChildrenAndAnIbanMayStandOnOneLine() {
+        FamilyList list = read(HEAD + ZOE + TWIN.replace(";;", ";NL91ABNA0417164300;"));
+        assertThat(list.remarks()).isEmpty();
+        assertThat(list.families().get(0)).hasSize(2);
+    }
+
+    @Test
+    void missingChildrenAndAssumedDatesAreNoticed() {
+        assertThat(read(HEAD + ZOE.replace(";1\r", ";2\r").replace("14-3", "00-00")).remarks())
+                .extracting(Remark::finding, Remark::detail, Remark::isLeftOut)
+                .containsExactly(tuple(Finding.FEWER_CHILDREN, "2", false), tuple(Finding.ASSUMED_DATE, "2019-07-01", false));
+    }
+
+    @Test
+    void aHiddenLineDoesNotCount() {
+        FamilyList list = new FamilyList(List.of(new Line(2, true, List.of("7"))), new ColumnMapping(1, Map.of()), TODAY);
+        assertThat(list.remarks()).extracting(Remark::finding).containsExactly(Finding.HIDDEN_LINE);
+    }
+
+    @Test
+    void aFileThatIsNoListIsRefusedWhole() {
+        assertThatThrownBy(() -> read("")).hasMessage("ListEMPTY");
+        assertThatThrownBy(() -> read(HEAD + "1;\"cut off")).hasMessage("ListOPEN_QUOTE");
+        assertThatThrownBy(() -> read(ZOE)).hasMessage("MissingColumn");
+        assertThatThrownBy(() -> read("BSN;" + HEAD)).hasMessage("MissingColumn");
+        assertThatThrownBy(() -> read(HEAD + "7;x\n".repeat(ListColumns.MAX_LINES + 1))).hasMessage("ListTooLong");
+    }
+
+    @Test
+    void theOfficersColumnsReplaceTheSuggestedOnes() throws IOException {
+        Map<String, List<Source>> sources = new HashMap<>();
+        List<String> keys = List.of("clientNumber", "name", "address", "iban", "income", "child", "bsn", "born");
+        keys.forEach(key -> sources.put(key, List.of(new Source(keys.indexOf(key), " "))));
+        sources.put("child", List.of(new Source(5, " "), new Source(1, " ")));
+        Upload upload = new Upload(Blob.of(Bytes.utf8(ZOE)), Optional.empty(), Optional.of(new ColumnMapping(0, sources)), List.of());
+        assertThat(ListColumns.read(upload, TODAY).families().get(0).get(0).name()).isEqualTo("Zoë Ö. Bakker");
+    }
+
+    @Test
+    void theSheetThatFitsBestIsSuggestedUnlessItIsHidden() {
+        List<Line> headings = List.of(new Line(1, false, List.of(HEAD.strip().split(";"))));
+        List<ListSheet> sheets = List.of(
+                new ListSheet("Uitleg", false, List.of(new Line(1, false, List.of("Naam")))),
+                new ListSheet("Oud", true, headings),
+                new ListSheet("Lijst", false, headings));
+        assertThat(ListColumns.layout(sheets, Optional.empty()).sheet()).isEqualTo(2);
+        assertThat(ListColumns.layout(sheets, Optional.of(1)).sheet()).isEqualTo(1);
+        assertThatThrownBy(() -> ListColumns.layout(sheets, Optional.of(3))).hasMessage("NotFound");
+    }
+}

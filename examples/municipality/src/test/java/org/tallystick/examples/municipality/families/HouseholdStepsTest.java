@@ -1,0 +1,26 @@
+package org.tallystick.examples.municipality.families;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
+import org.tallystick.contract.Call;
+import java.util.Collections;
+import java.util.List;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.Orders.Step;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+class HouseholdStepsTest {
+    @Test
+    void callsThatDoNotFitBesideTheAdoptionAreGuarded() {
+        Call<?> adoption = new UnblockRight(new AccountId(Secrets.random()));
+        Call<?> guard = new UnblockRight(new AccountId(Secrets.random()));
+        List<Call<?>> calls = Collections.nCopies(33, new BlockRight(new AccountId(Secrets.random())));
+        assertThat(HouseholdSteps.chain(Step.of(adoption), guard, calls))
+                .extracting(step -> step.calls().get(0), step -> step.calls().size())
+                .containsExactly(tuple(adoption, 17), tuple(guard, 17), tuple(guard, 2));
+        assertThat(HouseholdSteps.chain(Step.of(adoption), guard, List.of())).containsExactly(Step.of(adoption));
+    }
+}
