@@ -30,7 +30,7 @@ class TownFamiliesIT extends TownBrowser {
     }
 
     private void approve(Page page) {
-        page.waitForSelector("main > .note.warn b");
+        page.waitForSelector("main > [role=alert] .note.warn");
         assertThat(approveLatest().failed()).isZero();
     }
 

@@ -18,6 +18,7 @@ class MandateTest {
 
     private final List<Call<?>> calls = new Mandate("town", SERVICE, List.of())
             .keepFor(400)
+            .callOffWithin(72)
             .office("officer", "payer")
             .calls();
 
@@ -38,6 +39,12 @@ class MandateTest {
         assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::days))
                 .containsExactly(400, Mandate.DRAFT_DAYS, 400, Mandate.DRAFT_DAYS);
         assertThat(Duration.ofDays(Mandate.DRAFT_DAYS)).isGreaterThan(ApprovalsContract.MAX_OPEN);
+    }
+
+    @Test
+    void onlyTheErasureOfPrivateDossiersWaits() {
+        assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::callOffHours))
+                .containsExactly(72, 72, 0, 0);
     }
 
     @Test

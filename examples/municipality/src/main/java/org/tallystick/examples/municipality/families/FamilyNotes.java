@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.families;
 
+import java.util.Set;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -200,15 +201,13 @@ record FamilyNotes(Town town) {
         if (!town.isOperator() || order.summary().state().hasEnded()) {
             return;
         }
-        order.calls(WhileLast.class).stream()
-                .map(call -> call.version().dossier().id())
-                .distinct()
-                .flatMap(id -> town.dossiers().find(id, Household.class).stream())
-                .forEach(household -> {
-                    notes.add(Note.of("families.erasedFamily", "name", HouseholdNotes.label(household.value())));
-                    if (!new Erasures(town).obstacles(household).isEmpty()) {
-                        notes.add(Note.warning("families.notErasable"));
-                    }
-                });
+        Set<Hash> erased = Set.copyOf(order.erasures());
+        erased.stream().flatMap(id -> town.dossiers().find(id, Household.class).stream()).forEach(household -> {
+            notes.add(Note.of("families.erasedFamily", "name", HouseholdNotes.label(household.value())));
+            boolean isWhole = Annexes.of(town, household.id()).stream().allMatch(annex -> erased.containsAll(annex.dossiers()));
+            if (!isWhole || !new Erasures(town).obstacles(household).isEmpty()) {
+                notes.add(Note.warning("families.notErasable"));
+            }
+        });
     }
 }

@@ -116,7 +116,7 @@ export default {
   'erasures.calledOff': 'called off',
   'erasures.waits': 'waits until {until:moment}',
   'erasures.download': 'Download the receipt',
-  'erasures.withLoss': '{organisation}: erased, but has lost storage',
+  'erasures.withLoss': '{organisation}: not complete. An old server or lost disk may still have the data.',
   'erasures.erased': '{organisation}: erased',
   'erasures.notYet': '{organisation}: not yet',
 
@@ -362,4 +362,6 @@ export default {
   'reason.StillOpen': 'A request, question or complaint of this family is open. Deal with it first.',
   'reason.RecentlyUsed': 'Credit, paper, letters or details were used or changed lately. Erasing is possible from {until:day}.',
   'reason.TooLateToCallOff': 'This erasure no longer waits. Reload the page.',
+
+  'call.issue': 'Grant {amount} in {scheme}, as right',
 };

@@ -2,7 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 import { town } from '../common/town.js';
 import { badge, buttons, card, download, el, formatMoment, fromBase64, lines, linkButton } from '../kit/kit.js';
-import { live, pathInRole, read, row } from '../kit/kit.js';
+import { live, note, pathInRole, read, row } from '../kit/kit.js';
 import { callOffButton } from './erase.js';
 import { t } from './texts.js';
 
@@ -58,7 +58,7 @@ function receiptLine({ order, words }) {
 /** @param {Confirmation} confirmation */
 function confirmationBadge({ holder: { organisation }, word, loss }) {
   if (loss) {
-    return badge('warn', t('erasures.withLoss', { organisation }));
+    return note('bad', t('erasures.withLoss', { organisation }));
   }
   return word
     ? badge('good', t('erasures.erased', { organisation }))

@@ -116,7 +116,7 @@ export default {
   'erasures.calledOff': 'ingetrokken',
   'erasures.waits': 'wacht tot {until:moment}',
   'erasures.download': 'Download het bewijs',
-  'erasures.withLoss': '{organisation}: gewist, maar opslag kwijt',
+  'erasures.withLoss': '{organisation}: niet volledig. Een oude server of verloren schijf kan de gegevens nog hebben.',
   'erasures.erased': '{organisation}: gewist',
   'erasures.notYet': '{organisation}: nog niet',
 
@@ -362,4 +362,6 @@ export default {
   'reason.StillOpen': 'Er staat nog een aanvraag, vraag of klacht van dit gezin open. Handel die eerst af.',
   'reason.RecentlyUsed': 'Tegoed, papier, brieven of gegevens zijn pas gebruikt of gewijzigd. Wissen kan vanaf {until:day}.',
   'reason.TooLateToCallOff': 'Deze wisopdracht wacht niet meer. Laad de pagina opnieuw.',
+
+  'call.issue': 'Ken {amount} toe in {scheme}, als tegoed',
 };

@@ -92,12 +92,21 @@ function remarksTable(remarks) {
 }
 
 /**
+ * @param {Change} change
+ * @param {string} value its before or after
+ */
+function shown({ aspect }, value) {
+  if (aspect === 'IBAN') {
+    return value.replace(/(.{4})(?=.)/g, '$1 ');
+  }
+  return value && ['BORN', 'NEW_MEMBER'].includes(aspect) ? formatDay(value) : value;
+}
+
+/**
  * @param {string} name
  * @param {Change[]} changes
  */
 function changesTable(name, changes) {
-  /** @type {(change: Change, value: string) => string} */
-  const shown = ({ aspect }, value) => (value && ['BORN', 'NEW_MEMBER'].includes(aspect) ? formatDay(value) : value);
   return dataTable({
     name,
     exportAs: name,
