@@ -1,17 +1,18 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.examples.municipality.demo.Desk;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.tallystick.examples.municipality.demo.Residents.Resident;
-import org.tallystick.examples.municipality.demo.Residents;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
 
 /** The officer's screens for lists and families. */
 class TownFamiliesIT extends TownBrowser {
@@ -39,7 +40,8 @@ class TownFamiliesIT extends TownBrowser {
         String list = "Nr;Naam;Adres;Postcode;Plaats;IBAN;Inkomen;Kind;BSN;Geboortedatum\n"
                 + family + "Tess Verhoef;" + Desk.randomBsn() + ";14-3-2019\n"
                 + family + "Finn Verhoef;123;2-11-2021\n"
-                + known.household().clientNumber() + ";J. Jansen;Dorpsstraat 1;9999 AB;Kerfstede;NL69TEST0000000777;100;"
+                + known.household().clientNumber()
+                + ";J. Jansen;Dorpsstraat 1;9999 AB;Kerfstede;NL69TEST0000000777;100;"
                 + "Noor Jansen;" + Desk.randomBsn() + ";00-00-2020\n";
         go(page, "office/list?scheme=" + scheme.name());
         choose(page, "list.csv", list.getBytes(StandardCharsets.UTF_8));
@@ -49,7 +51,9 @@ class TownFamiliesIT extends TownBrowser {
         press(page, "Show what would change|Toon wat er verandert");
         read(page, "The BSN is mistyped|Het BSN klopt niet");
         look(page, "changes the bank account of 1 family|wijzigt de bankrekening van 1 gezin", "list");
-        assertThat(page.waitForDownload(() -> page.locator(".data > .row button").first().click()).suggestedFilename())
+        assertThat(page.waitForDownload(() ->
+                                page.locator(".data > .row button").first().click())
+                        .suggestedFilename())
                 .isEqualTo(text("Remarks.csv|Opmerkingen.csv"));
         tick(page, "sure");
         press(page, "Ask approval of the list|Vraag akkoord voor de lijst");

@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.families;
 
-import java.util.Set;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.tallystick.application.DossierContract.WhileLast;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Content;
@@ -202,12 +201,15 @@ record FamilyNotes(Town town) {
             return;
         }
         Set<Hash> erased = Set.copyOf(order.erasures());
-        erased.stream().flatMap(id -> town.dossiers().find(id, Household.class).stream()).forEach(household -> {
-            notes.add(Note.of("families.erasedFamily", "name", HouseholdNotes.label(household.value())));
-            boolean isWhole = Annexes.of(town, household.id()).stream().allMatch(annex -> erased.containsAll(annex.dossiers()));
-            if (!isWhole || !new Erasures(town).obstacles(household).isEmpty()) {
-                notes.add(Note.warning("families.notErasable"));
-            }
-        });
+        erased.stream()
+                .flatMap(id -> town.dossiers().find(id, Household.class).stream())
+                .forEach(household -> {
+                    notes.add(Note.of("families.erasedFamily", "name", HouseholdNotes.label(household.value())));
+                    boolean isWhole = Annexes.of(town, household.id()).stream()
+                            .allMatch(annex -> erased.containsAll(annex.dossiers()));
+                    if (!isWhole || !new Erasures(town).obstacles(household).isEmpty()) {
+                        notes.add(Note.warning("families.notErasable"));
+                    }
+                });
     }
 }

@@ -1,35 +1,36 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import org.tallystick.examples.municipality.families.ListOperations.Aspect;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.application.Dossiers;
-import org.tallystick.examples.municipality.families.Register.Entitled;
-import org.tallystick.examples.municipality.Offer.Form;
-import org.tallystick.examples.municipality.Household.Guardian;
-import org.tallystick.examples.municipality.Household;
-import java.time.Instant;
-import java.util.List;
-import org.tallystick.examples.municipality.families.ListOperations.ListChange;
-import org.tallystick.examples.municipality.Household.Member;
-import org.tallystick.examples.municipality.Offer;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.families.ListOperations.Remark;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.Schemes.SchemeView;
-import org.tallystick.application.Secrets;
-import org.junit.jupiter.api.Test;
-import org.tallystick.application.Dossiers.Version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.tallystick.examples.municipality.families.SampleLists.HEAD;
 import static org.tallystick.examples.municipality.families.SampleLists.TODAY;
 import static org.tallystick.examples.municipality.families.SampleLists.TWIN;
 import static org.tallystick.examples.municipality.families.SampleLists.ZOE;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.families.ListOperations.Aspect;
+import org.tallystick.examples.municipality.families.ListOperations.ListChange;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.examples.municipality.families.Register.Entitled;
+import org.tallystick.model.AccountId;
 
 class FamilyComparisonTest {
     private static final String ADULT = ZOE.replace("Zoë;999990019;14-3-2019;1", ";999990032;1-2-1950;");
@@ -40,12 +41,16 @@ class FamilyComparisonTest {
     private final Register register = new Register() {
         @Override
         public Optional<Version<Household>> byClientNumber(String number) {
-            return households.stream().filter(version -> version.value().clientNumber().equals(number)).findFirst();
+            return households.stream()
+                    .filter(version -> version.value().clientNumber().equals(number))
+                    .findFirst();
         }
 
         @Override
         public Optional<Version<Household>> byBsn(String bsn) {
-            return households.stream().filter(version -> HouseholdSteps.find(version.value(), bsn).isPresent()).findFirst();
+            return households.stream()
+                    .filter(version -> HouseholdSteps.find(version.value(), bsn).isPresent())
+                    .findFirst();
         }
 
         @Override
@@ -73,7 +78,11 @@ class FamilyComparisonTest {
         Quantity amount = Quantity.cents(30_000);
         Offer offer = new Offer("Pakket", Form.BUDGET, amount, amount, 0, maxAge, 120, 120, List.of());
         SchemeView view = new SchemeView(new Scheme("town/pakket"), offer, null, TODAY, TODAY, false);
-        return new FamilyComparison(register, List.of(view), TODAY, SampleLists.read(HEAD + lines).families().get(0));
+        return new FamilyComparison(
+                register,
+                List.of(view),
+                TODAY,
+                SampleLists.read(HEAD + lines).families().get(0));
     }
 
     private Household know(Household household) {
@@ -114,7 +123,8 @@ class FamilyComparisonTest {
         assertThat(changed.changes).extracting(ListChange::aspect).containsExactly(aspect);
         assertThat(changed.grants).isEmpty();
         assertThat(changed.result().orElseThrow().rights()).isEqualTo(known.rights());
-        assertThat(changed.result().orElseThrow().parents().get(0).letter()).isEqualTo(known.parents().get(0).letter());
+        assertThat(changed.result().orElseThrow().parents().get(0).letter())
+                .isEqualTo(known.parents().get(0).letter());
     }
 
     @Test
@@ -175,7 +185,9 @@ class FamilyComparisonTest {
     @Test
     void theNumberOfAnUndoneFamilyServesAnotherWithANewLetter() {
         Household undone = know(compare(ZOE).result().orElseThrow().withMembers(List.of()));
-        Household next = compare(TWIN.replace("Ö. Bakker", "V. Vreemd")).result().orElseThrow();
-        assertThat(next.parents().get(0).letter()).isNotEqualTo(undone.parents().get(0).letter());
+        Household next =
+                compare(TWIN.replace("Ö. Bakker", "V. Vreemd")).result().orElseThrow();
+        assertThat(next.parents().get(0).letter())
+                .isNotEqualTo(undone.parents().get(0).letter());
     }
 }

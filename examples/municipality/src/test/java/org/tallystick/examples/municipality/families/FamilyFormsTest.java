@@ -1,25 +1,26 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.application.Orders.Adoption;
-import org.tallystick.application.Dossiers;
-import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
-import org.tallystick.examples.municipality.Household.Guardian;
-import org.tallystick.examples.municipality.Household;
-import java.time.Instant;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
-import org.tallystick.application.Orders.Note;
-import java.util.Optional;
-import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.application.Secrets;
-import org.junit.jupiter.api.Test;
-import org.tallystick.application.Dossiers.Version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+import org.tallystick.model.AccountId;
 
 class FamilyFormsTest {
     private static final LocalDate BORN = LocalDate.of(2019, 3, 14);
@@ -27,7 +28,8 @@ class FamilyFormsTest {
     private static final ParentForm PARENT = new ParentForm("A. Bakker", "", false);
 
     private final FamilyForms forms = new FamilyForms(
-            (name, address) -> new Guardian(name, address, Secrets.random(), new AccountId(Secrets.random())), SampleLists.TODAY);
+            (name, address) -> new Guardian(name, address, Secrets.random(), new AccountId(Secrets.random())),
+            SampleLists.TODAY);
 
     private static MemberForm member(String bsn, LocalDate born, Optional<Parent> self) {
         return new MemberForm(Optional.empty(), bsn, "Zoë", born, self);
@@ -66,7 +68,8 @@ class FamilyFormsTest {
         MemberForm corrected = new MemberForm(Optional.of("999990019"), "999990020", "Zoë", BORN, Optional.empty());
         Household renamed = forms.read(family(new ParentForm("A. Smit", "", false), corrected), Optional.of(before));
         assertThat(renamed.rights()).isEqualTo(before.rights());
-        assertThat(renamed.parents().get(0).letter()).isEqualTo(before.parents().get(0).letter());
+        assertThat(renamed.parents().get(0).letter())
+                .isEqualTo(before.parents().get(0).letter());
         Household replaced = forms.read(family(new ParentForm("A. Smit", "", true), corrected), Optional.of(before));
         assertThat(HouseholdNotes.of(List.of(new Adoption<>(Optional.of(version(before)), version(replaced)))))
                 .filteredOn(Note::isWarning)
@@ -76,11 +79,13 @@ class FamilyFormsTest {
 
     @Test
     void aMemberWithARightCannotBeReplacedByANewOneWithTheSameBsn() {
-        assertThatThrownBy(() -> forms.read(family(PARENT, member("999990019", BORN, Optional.empty())), Optional.of(withRight())))
+        assertThatThrownBy(() -> forms.read(
+                        family(PARENT, member("999990019", BORN, Optional.empty())), Optional.of(withRight())))
                 .hasMessage("MemberHasRights");
     }
 
     private static Version<Household> version(Household household) {
-        return new Version<>(Secrets.random(), 1, Secrets.random(), Instant.EPOCH, Dossiers.Stage.CURRENT, false, household);
+        return new Version<>(
+                Secrets.random(), 1, Secrets.random(), Instant.EPOCH, Dossiers.Stage.CURRENT, false, household);
     }
 }

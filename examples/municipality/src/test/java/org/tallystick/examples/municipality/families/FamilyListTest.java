@@ -1,23 +1,5 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.contract.Blob;
-import org.tallystick.model.Bytes;
-import java.nio.charset.Charset;
-import org.tallystick.application.lists.ColumnMapping;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.HashMap;
-import java.io.IOException;
-import org.tallystick.application.lists.ListSheet.Line;
-import java.util.List;
-import org.tallystick.application.lists.ListSheet;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.tallystick.examples.municipality.families.ListOperations.Remark;
-import org.tallystick.application.lists.ColumnMapping.Source;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.families.ListOperations.Upload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -26,6 +8,25 @@ import static org.tallystick.examples.municipality.families.SampleLists.TODAY;
 import static org.tallystick.examples.municipality.families.SampleLists.TWIN;
 import static org.tallystick.examples.municipality.families.SampleLists.ZOE;
 import static org.tallystick.examples.municipality.families.SampleLists.read;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.application.lists.ColumnMapping.Source;
+import org.tallystick.application.lists.ListSheet;
+import org.tallystick.application.lists.ListSheet.Line;
+import org.tallystick.contract.Blob;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.examples.municipality.families.ListOperations.Upload;
+import org.tallystick.model.Bytes;
 
 class FamilyListTest {
     @Test
@@ -39,7 +40,8 @@ class FamilyListTest {
                 read(("\uFEFF" + text.replace(';', '\t')).getBytes(StandardCharsets.UTF_16LE)),
                 read(HEAD + new String(ZOE.getBytes(StandardCharsets.UTF_8), windows)))) {
             ListedPerson child = list.families().get(0).get(0);
-            assertThat(List.of(child.clientNumber(), child.parent(), child.name())).containsExactly("7", "Ö. Bakker", "Zoë");
+            assertThat(List.of(child.clientNumber(), child.parent(), child.name()))
+                    .containsExactly("7", "Ö. Bakker", "Zoë");
             assertThat(list.remarks()).isEmpty();
         }
     }
@@ -67,7 +69,9 @@ class FamilyListTest {
     })
     void aWrongLineIsNamedAndLeftOut(String right, String wrong, Finding finding, int children) {
         FamilyList list = read(HEAD + ZOE + ZOE.replace(right, wrong));
-        assertThat(list.remarks()).hasSize(2 - children).allMatch(remark -> remark.finding() == finding && remark.isLeftOut());
+        assertThat(list.remarks())
+                .hasSize(2 - children)
+                .allMatch(remark -> remark.finding() == finding && remark.isLeftOut());
         assertThat(list.remarks()).extracting(Remark::line).contains(3);
         assertThat(list.families().stream().flatMap(List::stream)).hasSize(children);
     }
@@ -81,14 +85,17 @@ class FamilyListTest {
 
     @Test
     void missingChildrenAndAssumedDatesAreNoticed() {
-        assertThat(read(HEAD + ZOE.replace(";1\r", ";2\r").replace("14-3", "00-00")).remarks())
+        assertThat(read(HEAD + ZOE.replace(";1\r", ";2\r").replace("14-3", "00-00"))
+                        .remarks())
                 .extracting(Remark::finding, Remark::detail, Remark::isLeftOut)
-                .containsExactly(tuple(Finding.FEWER_CHILDREN, "2", false), tuple(Finding.ASSUMED_DATE, "2019-07-01", false));
+                .containsExactly(
+                        tuple(Finding.FEWER_CHILDREN, "2", false), tuple(Finding.ASSUMED_DATE, "2019-07-01", false));
     }
 
     @Test
     void aHiddenLineDoesNotCount() {
-        FamilyList list = new FamilyList(List.of(new Line(2, true, List.of("7"))), new ColumnMapping(1, Map.of()), TODAY);
+        FamilyList list =
+                new FamilyList(List.of(new Line(2, true, List.of("7"))), new ColumnMapping(1, Map.of()), TODAY);
         assertThat(list.remarks()).extracting(Remark::finding).containsExactly(Finding.HIDDEN_LINE);
     }
 
@@ -98,7 +105,8 @@ class FamilyListTest {
         assertThatThrownBy(() -> read(HEAD + "1;\"cut off")).hasMessage("ListOPEN_QUOTE");
         assertThatThrownBy(() -> read(ZOE)).hasMessage("MissingColumn");
         assertThatThrownBy(() -> read("BSN;" + HEAD)).hasMessage("MissingColumn");
-        assertThatThrownBy(() -> read(HEAD + "7;x\n".repeat(ListColumns.MAX_LINES + 1))).hasMessage("ListTooLong");
+        assertThatThrownBy(() -> read(HEAD + "7;x\n".repeat(ListColumns.MAX_LINES + 1)))
+                .hasMessage("ListTooLong");
     }
 
     @Test
@@ -107,8 +115,10 @@ class FamilyListTest {
         List<String> keys = List.of("clientNumber", "name", "address", "iban", "income", "child", "bsn", "born");
         keys.forEach(key -> sources.put(key, List.of(new Source(keys.indexOf(key), " "))));
         sources.put("child", List.of(new Source(5, " "), new Source(1, " ")));
-        Upload upload = new Upload(Blob.of(Bytes.utf8(ZOE)), Optional.empty(), Optional.of(new ColumnMapping(0, sources)), List.of());
-        assertThat(ListColumns.read(upload, TODAY).families().get(0).get(0).name()).isEqualTo("Zoë Ö. Bakker");
+        Upload upload = new Upload(
+                Blob.of(Bytes.utf8(ZOE)), Optional.empty(), Optional.of(new ColumnMapping(0, sources)), List.of());
+        assertThat(ListColumns.read(upload, TODAY).families().get(0).get(0).name())
+                .isEqualTo("Zoë Ö. Bakker");
     }
 
     @Test

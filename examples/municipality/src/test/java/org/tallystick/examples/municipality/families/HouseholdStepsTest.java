@@ -1,16 +1,17 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
-import org.tallystick.contract.Call;
-import java.util.Collections;
-import java.util.List;
-import org.tallystick.application.Secrets;
-import org.tallystick.application.Orders.Step;
-import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.Secrets;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
+import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
+import org.tallystick.model.AccountId;
 
 class HouseholdStepsTest {
     @Test

@@ -1,11 +1,12 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.examples.municipality.Address;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.examples.municipality.Address;
 
 class PersonalDetailsTest {
     @ParameterizedTest

@@ -1,10 +1,10 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.examples.municipality.demo.Desk;
 import java.io.IOException;
-import java.time.LocalDate;
-import java.nio.charset.StandardCharsets;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.demo.Desk;
 
 /** Reads lists for tests, with the suggested columns. */
 final class SampleLists {

@@ -10,7 +10,16 @@ import { t } from './texts.js';
 
 /** As `ListColumns`. */
 const FIELDS = /** @type {const} */ ([
-  'clientNumber', 'name', 'secondParent', 'address', 'iban', 'income', 'child', 'bsn', 'born', 'childCount',
+  'clientNumber',
+  'name',
+  'secondParent',
+  'address',
+  'iban',
+  'income',
+  'child',
+  'bsn',
+  'born',
+  'childCount',
 ]);
 
 /** @typedef {(typeof FIELDS)[number]} Field */
@@ -25,7 +34,11 @@ const MAX_SHOWN = 40;
 export function columnsPart({ lines, mapping: suggested, required }) {
   const mapping = structuredClone(suggested);
   const fields = el('div.columns');
-  const draw = () => fill(fields, FIELDS.map((key) => fieldPart(key, required.includes(key), lines, mapping)));
+  const draw = () =>
+    fill(
+      fields,
+      FIELDS.map((key) => fieldPart(key, required.includes(key), lines, mapping)),
+    );
   const beginnings = lines.map(({ number, cells }) => [number, `${number}: ${cells.join(', ').slice(0, MAX_SHOWN)}`]);
   const choices = { 0: t('columns.noHeadings'), ...Object.fromEntries(beginnings) };
   const heading = selectField(t('columns.headings'), 'headingLine', choices, String(mapping.headingLine));
@@ -79,7 +92,9 @@ function fieldPart(key, isRequired, lines, mapping) {
 
   function take() {
     const known = mapping.sources[key] ?? [];
-    const chosen = [...selects.querySelectorAll('select')].filter(({ value }) => value).map(({ value }) => Number(value));
+    const chosen = [...selects.querySelectorAll('select')]
+      .filter(({ value }) => value)
+      .map(({ value }) => Number(value));
     const sources = chosen.map((column) => known.find((old) => old.column === column) ?? { column, joiner: ' ' });
     mapping.sources[key] = sources;
     const parts = sources.filter(({ column }) => firstLine[column]);

@@ -48,7 +48,8 @@ export default {
   'right.bill': 'Costs paid back',
   'right.refunded': '{amount} back',
   'right.dispute': 'This payment is wrong',
-  'right.reversalExplained': 'The payee bears the cost. If it has been paid out already, the family waits until that money is back.',
+  'right.reversalExplained':
+    'The payee bears the cost. If it has been paid out already, the family waits until that money is back.',
   'right.askReversal': 'Ask approval to reverse it',
   'right.correct': 'Raise or lower',
   'right.amount': 'Granted in all, in euros',
@@ -122,7 +123,8 @@ export default {
 
   'list.title': 'Upload a list',
   'list.choose': '1. Choose the file',
-  'list.explained': 'One line for each child, or for each adult who gets a pass. Nothing changes until a colleague approves.',
+  'list.explained':
+    'One line for each child, or for each adult who gets a pass. Nothing changes until a colleague approves.',
   'list.example': 'Download an example',
   'list.file': 'CSV or Excel file (xlsx)',
   'list.tryExample': 'Try the example',
@@ -176,7 +178,8 @@ export default {
   'preview.before': 'Before',
   'preview.after': 'After',
   'preview.noNews': 'This list has nothing to add or change.',
-  'preview.takesTime': 'A long list takes some minutes. If it is interrupted, upload it again: nobody gets a right twice.',
+  'preview.takesTime':
+    'A long list takes some minutes. If it is interrupted, upload it again: nobody gets a right twice.',
   'preview.ask': 'Ask approval of the list',
 
   'aspect.NEW_FAMILY': 'New family',
@@ -204,7 +207,8 @@ export default {
   'finding.TWO_FAMILIES': 'This person is in the list with more than one family. Keep one line.',
   'finding.CONTRADICTION': 'The lines with this client number differ in address, income or IBAN.',
   'finding.TOO_MANY_MEMBERS': 'A family has at most {detail} persons.',
-  'finding.NUMBER_OF_ANOTHER': 'This is the client number of {detail}, and too much differs. Check it, or edit that family first.',
+  'finding.NUMBER_OF_ANOTHER':
+    'This is the client number of {detail}, and too much differs. Check it, or edit that family first.',
   'finding.BSN_OF_ANOTHER': 'This is the BSN of {detail}. Have numbers been swapped?',
   'finding.OTHER_BSN': 'We know this person with another BSN. If ours is wrong, edit the family.',
   'finding.OTHER_FAMILY': 'This person belongs to family {detail}. You can move the person from there.',
@@ -222,13 +226,14 @@ export default {
   'undo.title': 'Undo a list',
   'undo.earlier': 'Earlier lists',
   'undo.link': 'Undo',
-  'undo.explained': 'What was not spent is taken back, and changed details return. Letters that you sent are not recalled.',
+  'undo.explained':
+    'What was not spent is taken back, and changed details return. Letters that you sent are not recalled.',
   'undo.rights': 'Rights taken back',
   'undo.cents': 'Back to the budget',
   'undo.families': 'Dossiers set back',
   'undo.remnants': 'What cannot be undone',
   'undo.unknown': 'erased or removed',
-  'undo.confirm': 'This list was wrong, and its families will be told.',
+  'undo.confirm': 'This list was wrong. I will tell the families who have had a letter.',
   'undo.nothing': 'There is nothing left to undo.',
   'undo.ask': 'Ask approval to undo',
 
@@ -296,9 +301,11 @@ export default {
   'field.Household.salt': 'Random number',
   'field.Household.letter': 'Key of the letter',
 
-  'note.families.accounts': 'Changed bank accounts: {count:number}. Money will go elsewhere, so check each one: {names}.',
+  'note.families.accounts':
+    'Changed bank accounts: {count:number}. Money will go elsewhere, so check each one: {names}.',
   'note.families.someAccounts': 'This list changes bank accounts of families.',
-  'note.families.sharedAccount': '{count:number} families share their bank account with another in this order: {names}.',
+  'note.families.sharedAccount':
+    '{count:number} families share their bank account with another in this order: {names}.',
   'note.families.bsns': 'A BSN changes, and the old one could get a right again: {names}.',
   'note.families.parents': 'Another person gets a letter, and can spend the credit of {names}.',
   'note.families.addresses': 'Changed addresses: {count:number}. Letters with codes will go there: {names}.',
@@ -360,7 +367,8 @@ export default {
   'reason.StillRunning': 'This family still has credit that runs. Block that first.',
   'reason.StillOwed': 'Money of this family is reserved, owed or on its way. Wait until that is settled.',
   'reason.StillOpen': 'A request, question or complaint of this family is open. Deal with it first.',
-  'reason.RecentlyUsed': 'Credit, paper, letters or details were used or changed lately. Erasing is possible from {until:day}.',
+  'reason.RecentlyUsed':
+    'Credit, paper, letters or details were used or changed lately. Erasing is possible from {until:day}.',
   'reason.TooLateToCallOff': 'This erasure no longer waits. Reload the page.',
 
   'call.issue': 'Grant {amount} in {scheme}, as right',

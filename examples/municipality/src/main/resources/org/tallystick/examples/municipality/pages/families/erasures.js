@@ -1,8 +1,22 @@
 // The orders to erase, with the confirmation of each organisation that held the data.
 /** @import { Child } from '../../parts.js' */
 import { town } from '../common/town.js';
-import { badge, buttons, card, download, el, formatMoment, fromBase64, lines, linkButton } from '../kit/kit.js';
-import { live, note, pathInRole, read, row } from '../kit/kit.js';
+import {
+  badge,
+  buttons,
+  card,
+  download,
+  el,
+  formatMoment,
+  fromBase64,
+  lines,
+  linkButton,
+  live,
+  note,
+  pathInRole,
+  read,
+  row,
+} from '../kit/kit.js';
 import { callOffButton } from './erase.js';
 import { t } from './texts.js';
 

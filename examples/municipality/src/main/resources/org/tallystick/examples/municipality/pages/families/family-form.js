@@ -3,8 +3,19 @@
 /** @import { Family, Member } from './places.js' */
 import { listSchemes } from '../common/town.js';
 import { addressText } from '../common/words.js';
-import { card, checkbox, disclosure, el, form, inputField, pathTo, read, saveAndRedraw } from '../kit/kit.js';
-import { row, selectField } from '../kit/kit.js';
+import {
+  card,
+  checkbox,
+  disclosure,
+  el,
+  form,
+  inputField,
+  pathTo,
+  read,
+  row,
+  saveAndRedraw,
+  selectField,
+} from '../kit/kit.js';
 import { placeOptions } from './member.js';
 import { schemeBoxes, tickedSchemes } from './parts.js';
 import { t } from './texts.js';
@@ -73,7 +84,10 @@ function parentFields(index, family) {
 /** @param {Member[]} members */
 function membersPart(members) {
   let count = members.length;
-  const list = el('div', members.map((member, index) => memberFields(index, member)));
+  const list = el(
+    'div',
+    members.map((member, index) => memberFields(index, member)),
+  );
   const add = () => {
     const fields = memberFields(count++);
     list.append(fields);
@@ -89,6 +103,7 @@ function membersPart(members) {
  */
 function memberFields(index, member) {
   const remove = el('button', { type: 'button', onclick: () => fields.remove() }, t('form.removeMember'));
+  /** @type {HTMLElement} */
   const fields = el(
     'fieldset',
     el('legend', member?.name ?? t('form.newMember')),
@@ -130,5 +145,11 @@ function typedFamily(values) {
       born: values[`born${index}`],
       self: values[`self${index}`] || undefined,
     }));
-  return { clientNumber: values.clientNumber, address: values.address, income: Number(values.income), parents, members };
+  return {
+    clientNumber: values.clientNumber,
+    address: values.address,
+    income: Number(values.income),
+    parents,
+    members,
+  };
 }

@@ -28,17 +28,14 @@ export async function drawFamily({ id }) {
     family.hasDraft && note('warn', t('family.hasDraft')),
     el(
       'div.halves.family',
-      el('div', detailsCard(family, others)),
+      el('div', detailsCard(family), others),
       el('div', members.length > 0 ? members : card(null, t('family.noMembers')), dossier),
     ),
   ];
 }
 
-/**
- * @param {Family} family
- * @param {Child[]} others
- */
-function detailsCard({ id, clientNumber, address, parents, income, iban }, others) {
+/** @param {Family} family */
+function detailsCard({ id, clientNumber, address, parents, income, iban }) {
   const [first, second] = parents;
   return card(
     first.name,
@@ -51,6 +48,5 @@ function detailsCard({ id, clientNumber, address, parents, income, iban }, other
       [t('common.iban'), iban ?? '–'],
     ),
     row(linkButton(pathTo('office/edit-family', { id }), t('form.edit'))),
-    others,
   );
 }

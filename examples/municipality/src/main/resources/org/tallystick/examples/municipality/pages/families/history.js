@@ -33,6 +33,8 @@ function versionLine(dossier, { number, at, order }) {
   return [
     order && link(pathTo('office/order', { id: order.order }), wordsFor('orderKind', order.kind) ?? order.kind),
     el('small', formatMoment(order?.approver?.at ?? at), signers && [', ', t('history.by', signers)]),
-    lazyDisclosure(t('history.change'), async () => versionChange(await read('ShowChange', { dossier, version: number }))),
+    lazyDisclosure(t('history.change'), async () =>
+      versionChange(await read('ShowChange', { dossier, version: number })),
+    ),
   ];
 }

@@ -3,8 +3,19 @@
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Layout } from './columns.js' */
 import { listSchemes } from '../common/town.js';
-import { card, el, explain, fileToBase64, fill, form, inputField, buttons, read, selectField } from '../kit/kit.js';
-import { showStep } from '../kit/kit.js';
+import {
+  buttons,
+  card,
+  el,
+  explain,
+  fileToBase64,
+  fill,
+  form,
+  inputField,
+  read,
+  selectField,
+  showStep,
+} from '../kit/kit.js';
 import { columnsPart } from './columns.js';
 import { schemeBoxes, tickedSchemes } from './parts.js';
 import { previewCard } from './preview.js';
@@ -43,7 +54,13 @@ export async function drawList({ scheme }) {
     const file = await fileToBase64(list);
     /** @type {Layout} */
     const layout = await read('InspectList', { file, sheet });
-    return checkStep(file, layout, sheetField(layout, (chosen) => inspect(list, chosen)), schemes, scheme);
+    return checkStep(
+      file,
+      layout,
+      sheetField(layout, (chosen) => inspect(list, chosen)),
+      schemes,
+      scheme,
+    );
   }
 
   const field = inputField(t('list.file'), 'file', {

@@ -2,7 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Family, Member } from './places.js' */
-import { card, disclosure, el, form, formatDay, inputField, saveAndRedraw, selectField } from '../kit/kit.js';
+import { card, disclosure, el, form, formatDay, inputField, row, saveAndRedraw, selectField } from '../kit/kit.js';
 import { parseQuantity } from './parts.js';
 import { memberParts } from './places.js';
 import { rightPart } from './right.js';
@@ -21,8 +21,8 @@ export async function memberCard(family, member, schemes) {
   return card(
     member.name,
     el('p.soft', t(member.self ? 'member.adult' : 'member.child', { born: formatDay(member.born), bsn: member.bsn })),
-    member.rights.map((right) => rightPart(family, member, right, schemes)),
-    await Promise.all(memberParts.map(async (part) => part(family, member))),
+    member.rights.map((right) => rightPart(right, schemes)),
+    row(await Promise.all(memberParts.map(async (part) => part(family, member)))),
     open.length > 0 && disclosure(t('member.grant'), grantForm(family, member, open)),
     disclosure(t('member.move'), moveForm(family, member)),
   );

@@ -30,7 +30,8 @@ export default {
   'member.otherAmount': 'Euro’s of keren, als het afwijkt van de regels',
   'member.askGrant': 'Vraag akkoord voor toekennen',
   'member.move': 'Naar een ander gezin',
-  'member.moveExplained': 'Al het tegoed gaat mee. De telefoons, passen en bonnen van dit gezin werken er dan niet meer voor.',
+  'member.moveExplained':
+    'Al het tegoed gaat mee. De telefoons, passen en bonnen van dit gezin werken er dan niet meer voor.',
   'member.moveTo': 'Klantnummer van het andere gezin',
   'member.placeThere': 'In dat gezin is dit',
   'member.askMove': 'Vraag akkoord voor verplaatsen',
@@ -48,7 +49,8 @@ export default {
   'right.bill': 'Kosten terugbetaald',
   'right.refunded': '{amount} terug',
   'right.dispute': 'Deze betaling klopt niet',
-  'right.reversalExplained': 'De ontvanger draagt de kosten. Is die al uitbetaald, dan wacht het gezin tot dat geld terug is.',
+  'right.reversalExplained':
+    'De ontvanger draagt de kosten. Is die al uitbetaald, dan wacht het gezin tot dat geld terug is.',
   'right.askReversal': 'Vraag akkoord voor terugdraaien',
   'right.correct': 'Verhogen of verlagen',
   'right.amount': 'In totaal toegekend, in euro’s',
@@ -122,7 +124,8 @@ export default {
 
   'list.title': 'Lijst inlezen',
   'list.choose': '1. Kies het bestand',
-  'list.explained': 'Eén regel per kind, of per volwassene die een pas krijgt. Er verandert niets tot een collega akkoord geeft.',
+  'list.explained':
+    'Eén regel per kind, of per volwassene die een pas krijgt. Er verandert niets tot een collega akkoord geeft.',
   'list.example': 'Download een voorbeeld',
   'list.file': 'CSV- of Excel-bestand (xlsx)',
   'list.tryExample': 'Probeer het voorbeeld',
@@ -160,9 +163,12 @@ export default {
   'preview.total': '{count:number} nieuwe tegoeden, samen {cents:money}',
   'preview.total.one': '{count:number} nieuw tegoed van {cents:money}',
   'preview.noScheme': 'Er is geen regeling aangevinkt. De lijst werkt dus alleen bekende gezinnen bij.',
-  'preview.postponed': 'Er passen {count:number} gezinnen niet meer in deze opdracht. Lees de lijst daarna nog eens in.',
-  'preview.accounts': 'Deze lijst wijzigt de bankrekening van {count:number} gezinnen. Hun geld gaat dan ergens anders heen.',
-  'preview.accounts.one': 'Deze lijst wijzigt de bankrekening van {count:number} gezin. Het geld gaat dan ergens anders heen.',
+  'preview.postponed':
+    'Er passen {count:number} gezinnen niet meer in deze opdracht. Lees de lijst daarna nog eens in.',
+  'preview.accounts':
+    'Deze lijst wijzigt de bankrekening van {count:number} gezinnen. Hun geld gaat dan ergens anders heen.',
+  'preview.accounts.one':
+    'Deze lijst wijzigt de bankrekening van {count:number} gezin. Het geld gaat dan ergens anders heen.',
   'preview.confirmAccounts': 'Ik heb de nieuwe bankrekeningen bij de bron gecontroleerd.',
   'preview.remarks': 'Opmerkingen',
   'preview.changes': 'Wijzigingen',
@@ -176,7 +182,8 @@ export default {
   'preview.before': 'Was',
   'preview.after': 'Wordt',
   'preview.noNews': 'Deze lijst voegt niets toe en wijzigt niets.',
-  'preview.takesTime': 'Een lange lijst duurt enkele minuten. Gaat het mis, lees hem dan opnieuw in: niemand krijgt iets dubbel.',
+  'preview.takesTime':
+    'Een lange lijst duurt enkele minuten. Gaat het mis, lees hem dan opnieuw in: niemand krijgt iets dubbel.',
   'preview.ask': 'Vraag akkoord voor de lijst',
 
   'aspect.NEW_FAMILY': 'Nieuw gezin',
@@ -204,7 +211,8 @@ export default {
   'finding.TWO_FAMILIES': 'Deze persoon staat bij meer dan één gezin in de lijst. Houd één regel over.',
   'finding.CONTRADICTION': 'De regels met dit klantnummer verschillen in adres, inkomen of IBAN.',
   'finding.TOO_MANY_MEMBERS': 'Een gezin heeft hoogstens {detail} personen.',
-  'finding.NUMBER_OF_ANOTHER': 'Dit is het klantnummer van {detail}, en er wijkt te veel af. Controleer het, of wijzig eerst dat gezin.',
+  'finding.NUMBER_OF_ANOTHER':
+    'Dit is het klantnummer van {detail}, en er wijkt te veel af. Controleer het, of wijzig eerst dat gezin.',
   'finding.BSN_OF_ANOTHER': 'Dit is het BSN van {detail}. Zijn er nummers verwisseld?',
   'finding.OTHER_BSN': 'We kennen deze persoon met een ander BSN. Is het onze fout, wijzig dan het gezin.',
   'finding.OTHER_FAMILY': 'Deze persoon hoort bij gezin {detail}. Van daaruit kunt u de persoon verplaatsen.',
@@ -222,13 +230,14 @@ export default {
   'undo.title': 'Lijst terugdraaien',
   'undo.earlier': 'Eerdere lijsten',
   'undo.link': 'Terugdraaien',
-  'undo.explained': 'Wat niet is uitgegeven gaat terug, net als gewijzigde gegevens. Verstuurde brieven komen niet terug.',
+  'undo.explained':
+    'Wat niet is uitgegeven gaat terug, net als gewijzigde gegevens. Verstuurde brieven komen niet terug.',
   'undo.rights': 'Tegoeden terug',
   'undo.cents': 'Terug naar het budget',
   'undo.families': 'Dossiers teruggezet',
   'undo.remnants': 'Wat niet terug kan',
   'undo.unknown': 'gewist of verwijderd',
-  'undo.confirm': 'Deze lijst was fout, en de gezinnen krijgen bericht.',
+  'undo.confirm': 'Deze lijst was fout. Ik licht de gezinnen in die al een brief hebben.',
   'undo.nothing': 'Er is niets meer terug te draaien.',
   'undo.ask': 'Vraag akkoord voor terugdraaien',
 
@@ -296,9 +305,11 @@ export default {
   'field.Household.salt': 'Willekeurig getal',
   'field.Household.letter': 'Sleutel van de brief',
 
-  'note.families.accounts': 'Gewijzigde bankrekeningen: {count:number}. Geld gaat ergens anders heen, dus controleer ze: {names}.',
+  'note.families.accounts':
+    'Gewijzigde bankrekeningen: {count:number}. Geld gaat ergens anders heen, dus controleer ze: {names}.',
   'note.families.someAccounts': 'Deze lijst wijzigt bankrekeningen van gezinnen.',
-  'note.families.sharedAccount': '{count:number} gezinnen delen hun bankrekening met een ander in deze opdracht: {names}.',
+  'note.families.sharedAccount':
+    '{count:number} gezinnen delen hun bankrekening met een ander in deze opdracht: {names}.',
   'note.families.bsns': 'Een BSN wijzigt, en het oude kan opnieuw tegoed krijgen: {names}.',
   'note.families.parents': 'Een andere persoon krijgt een brief, en kan het tegoed uitgeven van {names}.',
   'note.families.addresses': 'Gewijzigde adressen: {count:number}. Brieven met codes gaan daarheen: {names}.',
@@ -327,7 +338,8 @@ export default {
   'reason.ListEMPTY': 'Het bestand is leeg. Kies een ander.',
   'reason.ListTOO_LARGE': 'Het bestand is te groot. Splits de lijst.',
   'reason.ListDAMAGED': 'Het bestand is beschadigd. Exporteer de lijst opnieuw.',
-  'reason.ListOPEN_QUOTE': 'Een aanhalingsteken wordt nergens gesloten. Het bestand is misschien afgebroken; exporteer het opnieuw.',
+  'reason.ListOPEN_QUOTE':
+    'Een aanhalingsteken wordt nergens gesloten. Het bestand is misschien afgebroken; exporteer het opnieuw.',
   'reason.ListOLD_OR_PROTECTED_EXCEL': 'Sla deze werkmap op als xlsx, zonder wachtwoord.',
   'reason.ListOPEN_DOCUMENT': 'Sla dit bestand op als xlsx of CSV.',
   'reason.ListPDF': 'Een pdf kunnen we niet lezen. Vraag de lijst als xlsx of CSV.',
@@ -349,18 +361,22 @@ export default {
   'reason.MemberHasRights': 'Een persoon met tegoed kan niet weg. Verplaats de persoon naar een ander gezin.',
   'reason.BadAdult': 'Elke ouder kan maar één persoon van 18 of ouder zijn. Controleer wie welke ouder is.',
   'reason.ClientNumberTaken': 'Dit is het klantnummer van {name}. Controleer het.',
-  'reason.BsnTaken': 'Het BSN van {name} staat bij gezin {clientNumber}. Controleer het, of verplaats de persoon van daar.',
+  'reason.BsnTaken':
+    'Het BSN van {name} staat bij gezin {clientNumber}. Controleer het, of verplaats de persoon van daar.',
   'reason.NoOtherFamily': 'Geen ander gezin heeft dit klantnummer. Controleer het, of maak eerst een nieuw gezin.',
   'reason.MoneyUnderWay': 'Een aanvraag of uitbetaling van deze persoon is nog niet klaar. Probeer het daarna opnieuw.',
   'reason.HadRight': 'Deze persoon heeft of had al tegoed in deze regeling, en krijgt geen tweede.',
   'reason.NotEligible': 'De regels geven niets bij deze leeftijd en dit inkomen. Typ een bedrag om toch toe te kennen.',
   'reason.AboveSchemeMaximum': 'Dat is meer dan deze regeling per persoon toestaat. Typ minder.',
-  'reason.BelowSpent': 'Er is al meer uitgegeven, gereserveerd of op papier gezet. Typ meer, of blokkeer eerst het papier.',
+  'reason.BelowSpent':
+    'Er is al meer uitgegeven, gereserveerd of op papier gezet. Typ meer, of blokkeer eerst het papier.',
   'reason.BeingErased': 'Dit gezin wordt binnenkort gewist. De gemeente moet dat eerst intrekken.',
   'reason.StillRunning': 'Dit gezin heeft nog lopend tegoed. Blokkeer dat eerst.',
-  'reason.StillOwed': 'Er is nog geld van dit gezin gereserveerd, verschuldigd of onderweg. Wacht tot dat is afgehandeld.',
+  'reason.StillOwed':
+    'Er is nog geld van dit gezin gereserveerd, verschuldigd of onderweg. Wacht tot dat is afgehandeld.',
   'reason.StillOpen': 'Er staat nog een aanvraag, vraag of klacht van dit gezin open. Handel die eerst af.',
-  'reason.RecentlyUsed': 'Tegoed, papier, brieven of gegevens zijn pas gebruikt of gewijzigd. Wissen kan vanaf {until:day}.',
+  'reason.RecentlyUsed':
+    'Tegoed, papier, brieven of gegevens zijn pas gebruikt of gewijzigd. Wissen kan vanaf {until:day}.',
   'reason.TooLateToCallOff': 'Deze wisopdracht wacht niet meer. Laad de pagina opnieuw.',
 
   'call.issue': 'Ken {amount} toe in {scheme}, als tegoed',

@@ -1,7 +1,17 @@
 // What the screens of this folder share.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
-import { checkbox, disclosure, el, explain, fill, formatDecimal, inputField, moneyField, parseCents } from '../kit/kit.js';
+import {
+  checkbox,
+  disclosure,
+  el,
+  explain,
+  fill,
+  formatDecimal,
+  inputField,
+  moneyField,
+  parseCents,
+} from '../kit/kit.js';
 import { t } from './texts.js';
 
 /**

@@ -1,6 +1,9 @@
 // The parts that other folders add to a family's screen, and the JSON that they get.
 /** @import { Child } from '../../parts.js' */
 /** @import { Address, Quantity } from '../common/town.js' */
+import { familyPart as letters } from '../letters/screens.js';
+import { memberPart as paper } from '../paper/screens.js';
+import { familyPart as requests } from '../requests/screens.js';
 
 /**
  * As `FamilyOperations.FamilyView`.
@@ -31,11 +34,8 @@
  * @property {boolean} hasEnded
  */
 
-/** @type {((family: Family) => Child | Promise<Child>)[]} each stands below the family's details */
-export const householdParts = [];
+/** @type {((family: Family) => Child | Promise<Child>)[]} each is a card below the family's details */
+export const householdParts = [letters, requests];
 
 /** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each stands below a member's rights */
-export const memberParts = [];
-
-/** @type {((family: Family, member: Member, right: Right) => Child | Promise<Child>)[]} each stands in a right */
-export const rightParts = [];
+export const memberParts = [paper];

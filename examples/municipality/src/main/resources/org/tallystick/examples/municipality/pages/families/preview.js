@@ -1,8 +1,24 @@
 // What a list would do: its totals, before and after of each change, and the reason for each line that is left out.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
-import { badge, card, dataTable, disclosure, el, form, formatDay, formatNumber, isWaitingOrder } from '../kit/kit.js';
-import { confirmation, keyFigures, note, pathTo, redraw, waitsForColleague, write } from '../kit/kit.js';
+import {
+  badge,
+  card,
+  confirmation,
+  dataTable,
+  disclosure,
+  el,
+  form,
+  formatDay,
+  formatNumber,
+  isWaitingOrder,
+  keyFigures,
+  note,
+  pathTo,
+  redraw,
+  waitsForColleague,
+  write,
+} from '../kit/kit.js';
 import { titleOf } from './parts.js';
 import { t } from './texts.js';
 

@@ -1,12 +1,23 @@
 // One right on a family's screen: its grants and payments, and the ways to correct it.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
-/** @import { Family, Member, Right } from './places.js' */
+/** @import { Right } from './places.js' */
 import { quantityText } from '../common/words.js';
-import { badge, buttons, disclosure, el, fill, form, formatMoment, lines, read } from '../kit/kit.js';
-import { saveAndRedraw, selectField, spread } from '../kit/kit.js';
+import {
+  badge,
+  buttons,
+  disclosure,
+  el,
+  fill,
+  form,
+  formatMoment,
+  lines,
+  read,
+  saveAndRedraw,
+  selectField,
+  spread,
+} from '../kit/kit.js';
 import { lazyDisclosure, parseQuantity, quantityField, titleOf } from './parts.js';
-import { rightParts } from './places.js';
 import { t } from './texts.js';
 
 /**
@@ -26,13 +37,11 @@ import { t } from './texts.js';
 /** @typedef {{grants: Grant[], payments: Payment[], hasMore: boolean}} Story */
 
 /**
- * @param {Family} family
- * @param {Member} member
  * @param {Right} right
  * @param {ListedScheme[]} schemes
  * @returns {HTMLElement}
  */
-export function rightPart(family, member, right, schemes) {
+export function rightPart(right, schemes) {
   const summary = [
     `${titleOf(schemes, right.scheme)}: `,
     el('b', quantityText(right.left)),
@@ -48,7 +57,6 @@ export function rightPart(family, member, right, schemes) {
       paymentLines(right, story, 0),
       el('h3', t('right.grants')),
       lines(story.grants.map(grantLine)),
-      await Promise.all(rightParts.map(async (part) => part(family, member, right))),
       !right.hasEnded && disclosure(t('right.correct'), correctionForm(right)),
       blockButton(right),
     ];
@@ -112,5 +120,8 @@ function correctionForm({ id, granted }) {
 function blockButton({ id, blocked }) {
   return blocked
     ? buttons({ label: t('right.askUnblock'), run: () => saveAndRedraw('LiftBlock', { right: id }) })
-    : buttons({ label: t('right.block'), run: () => saveAndRedraw('BlockRights', { rights: [id] }, t('right.isBlocked')) });
+    : buttons({
+        label: t('right.block'),
+        run: () => saveAndRedraw('BlockRights', { rights: [id] }, t('right.isBlocked')),
+      });
 }

@@ -1,8 +1,24 @@
 // The lists that were uploaded before, and the way back from one.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
-import { card, dataTable, el, form, confirmation, formatMoment, formatMoney, formatNumber } from '../kit/kit.js';
-import { keyFigures, lines, link, note, pathTo, read, saveAndRedraw, spread } from '../kit/kit.js';
+import {
+  card,
+  confirmation,
+  dataTable,
+  el,
+  form,
+  formatMoment,
+  formatMoney,
+  formatNumber,
+  keyFigures,
+  lines,
+  link,
+  note,
+  pathTo,
+  read,
+  saveAndRedraw,
+  spread,
+} from '../kit/kit.js';
 import { stateBadge } from '../kit/oversight/parts.js';
 import { t } from './texts.js';
 
