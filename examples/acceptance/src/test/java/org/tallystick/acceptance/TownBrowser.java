@@ -31,9 +31,18 @@ abstract class TownBrowser extends InBrowser {
 
     private static MadeUpTown shared;
 
-    final MadeUpTown town = sharedTown();
+    final MadeUpTown town;
 
     String language = "en";
+
+    TownBrowser() {
+        this(sharedTown());
+    }
+
+    /** For a test that would spoil the shared town. */
+    TownBrowser(MadeUpTown town) {
+        this.town = town;
+    }
 
     private static synchronized MadeUpTown sharedTown() {
         if (shared == null) {

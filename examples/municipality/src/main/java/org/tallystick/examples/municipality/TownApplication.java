@@ -59,7 +59,13 @@ public final class TownApplication extends Application {
     /** Asks what every page shows of the town. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
 
-    /** The public part of the {@link TownSettings}, whether this is the town's node or the auditor's, and its last block. */
+    /**
+     * The public part of the {@link TownSettings}.
+     *
+     * @param isOperator whether this is the town's node, and not the auditor's
+     * @param isTrial whether its staff are made up
+     * @param height of its last block
+     */
     public record TownFacts(
             String name,
             String address,
@@ -67,7 +73,7 @@ public final class TownApplication extends Application {
             String objections,
             String regulation,
             String publicUrl,
-            boolean isOperator,
+            boolean isOperator, boolean isTrial,
             long height) {}
 
     /** For the service loader. */
@@ -113,7 +119,8 @@ public final class TownApplication extends Application {
         application.keep(Household.KIND);
         application.keep(Business.KIND);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
-        application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town));
+        boolean isTrial = values.text("sign-in.provider").equals("made-up");
+        application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town, isTrial));
         QrOperations.install(application, Town.OFFICERS.or(town.holders()), town.shops());
         PARTS.forEach(part -> part.accept(town, application));
     }
@@ -127,7 +134,7 @@ public final class TownApplication extends Application {
         return key;
     }
 
-    private static TownFacts factsOf(Town town) {
+    private static TownFacts factsOf(Town town, boolean isTrial) {
         TownSettings settings = town.settings();
         return new TownFacts(
                 settings.name(),
@@ -136,7 +143,7 @@ public final class TownApplication extends Application {
                 settings.objections(),
                 settings.regulation(),
                 settings.publicUrl().toString(),
-                town.isOperator(),
+                town.isOperator(), isTrial,
                 town.kit().ledger().head().height());
     }
 }

@@ -29,6 +29,7 @@ final class SqlConnections implements AutoCloseable {
     }
 
     private final DataSource source;
+    private final Object definitions = new Object();
     private final Deque<Connection> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
@@ -72,6 +73,11 @@ final class SqlConnections implements AutoCloseable {
             kept = idle.pollFirst();
         }
         return kept != null ? kept : source.getConnection();
+    }
+
+    /** The lock for creating tables. An auditor's node has two indexes, and no database lets both create one table at once. */
+    Object definitions() {
+        return definitions;
     }
 
     private synchronized boolean keep(Connection connection) {

@@ -47,6 +47,12 @@ record TermTable(SqlConnections database) {
 
     /** Creates what is missing. A cursor never outlives the rows that it speaks of. */
     void create() throws SQLException {
+        synchronized (database.definitions()) {
+            createMissing();
+        }
+    }
+
+    private void createMissing() throws SQLException {
         database.write(sql -> {
             SqlConnections.update(
                     sql,

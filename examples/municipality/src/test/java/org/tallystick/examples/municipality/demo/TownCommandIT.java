@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -56,43 +59,61 @@ class TownCommandIT {
 
     /** Each start gets a little further than the one before. */
     @Test
-    void aStartThatIsKilledAtAnyStepCanBeRepeatedAndSoCanATakeover() throws IOException {
+    void aFirstStartThatIsKilledCanBeRepeated() throws IOException {
         Path home = directory.resolve("town");
-        List<BooleanSupplier> moments = new ArrayList<>();
-        for (String file : List.of(
-                "local-cluster.properties",
-                "neighbour/node.p12",
-                "municipality/service.p12",
-                "auditor/store",
-                "municipality/vault")) {
-            moments.add(() -> Files.exists(home.resolve(file)));
-        }
-        for (String step : List.of("mandates", "Making up")) {
-            moments.add(() -> hasPrinted(step));
-        }
-        for (BooleanSupplier moment : moments) {
-            try (ChildJvm town = start(home)) {
-                awaitMoment(town, moment);
-            }
-        }
+        killAt(home, () -> Files.exists(home.resolve("local-cluster.properties")));
+        killAt(home, () -> Files.exists(home.resolve("municipality/service.p12")));
+        killAt(home, () -> hasPrinted("mandates"));
 
         try (ChildJvm town = start(home)) {
-            awaitMoment(town, () -> hasPrinted("Ctrl-C"));
-            town.process()
-                    .outputWriter(StandardCharsets.UTF_8)
-                    .append("takeover\n")
-                    .flush();
-            awaitMoment(town, () -> Files.exists(home.resolve("municipality-at-neighbour")));
-        }
-        try (ChildJvm town = start(home)) {
-            awaitMoment(town, () -> hasPrinted("Ctrl-C"));
-            assertThat(String.join("\n", printed)).contains("Officer", "Auditor", "Ledger", "Starting their nodes");
-            assertThat(errors()).isEmpty();
+            awaitServing(town);
             assertFails(home, "another program runs the town");
         }
         assertThat(Files.readAllLines(home.resolve("town.log")))
                 .filteredOn(line -> line.startsWith("The town starts"))
-                .hasSize(moments.size() + 3);
+                .hasSize(5);
+    }
+
+    /** Kills each step of a first start three times, ever later after it has begun; then two steps of a takeover. */
+    @Test
+    @Tag("on-demand")
+    @Timeout(3_600)
+    void soCanEveryStepAndATakeover() throws IOException {
+        Path home = directory.resolve("town");
+        Random random = new Random();
+        for (String step : List.of("four nodes", "Writing", "Starting their", "agree", "mandates", "Making up")) {
+            for (int limit : List.of(200, 800, 2_500)) {
+                long delay = TimeUnit.MILLISECONDS.toNanos(random.nextInt(limit));
+                System.out.println("Killing " + delay + " ns after: " + step);
+                try (ChildJvm town = start(home)) {
+                    awaitMoment(town, () -> hasPrinted(step));
+                    long began = System.nanoTime();
+                    awaitMoment(town, () -> System.nanoTime() - began > delay);
+                }
+            }
+        }
+        for (String file : List.of("successor.draft/ledger.backup", "municipality-at-neighbour/vault")) {
+            try (ChildJvm town = start(home)) {
+                awaitServing(town);
+                town.process().outputWriter(StandardCharsets.UTF_8).append("takeover\n").flush();
+                awaitMoment(town, () -> Files.exists(home.resolve(file)) || hasPrinted("runs the service now"));
+            }
+        }
+        try (ChildJvm town = start(home)) {
+            awaitServing(town);
+        }
+    }
+
+    private void killAt(Path home, BooleanSupplier moment) throws IOException {
+        try (ChildJvm town = start(home)) {
+            awaitMoment(town, moment);
+        }
+    }
+
+    private void awaitServing(ChildJvm town) throws IOException {
+        awaitMoment(town, () -> hasPrinted("Ctrl-C"));
+        assertThat(String.join("\n", printed)).contains("Starting their nodes", "Officer", "Auditor", "Ledger");
+        assertThat(errors()).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ export default {
   'form.ON_REQUEST': 'School costs, with spot checks',
   'quantity.uses': '{count} visits',
   'quantity.uses.one': '1 visit',
+  'frame.trial': 'This is a trial. The town, its people and the sign-in for staff are made up.',
   'reason.BadText': 'The text is empty or too long. Change it and try again.',
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
 };

@@ -20,6 +20,7 @@ export default {
   'form.ON_REQUEST': 'Schoolkosten, met steekproef',
   'quantity.uses': '{count} keer',
   'quantity.uses.one': '1 keer',
+  'frame.trial': 'Dit is een proef. De gemeente, de inwoners en het inloggen van medewerkers zijn verzonnen.',
   'reason.BadText': 'De tekst is leeg of te lang. Pas hem aan en probeer het opnieuw.',
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
 };

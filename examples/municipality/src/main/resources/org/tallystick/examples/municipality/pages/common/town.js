@@ -42,7 +42,16 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
  */
 
 /** As `TownApplication.TownFacts`. It is filled before a screen is drawn. */
-export const town = { name: '', address: '', help: '', objections: '', regulation: '', publicUrl: '', isOperator: true };
+export const town = {
+  name: '',
+  address: '',
+  help: '',
+  objections: '',
+  regulation: '',
+  publicUrl: '',
+  isOperator: true,
+  isTrial: false,
+};
 
 /**
  * Fills `town` once. It asks with a key of its own, since staff have none before they sign in. Without connection it

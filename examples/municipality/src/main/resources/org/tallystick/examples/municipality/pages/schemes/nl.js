@@ -65,6 +65,7 @@ export default {
   'note.schemes.closes': '{title} stopt voorgoed. Al het tegoed dat over is, vervalt.',
   'note.schemes.extended': '{title} krijgt een budget van {budgetCents:money} en loopt tot en met {lastDay:day}.',
   'note.schemes.present': 'Nu is dat {budgetCents:money}, tot en met {lastDay:day}.',
+  'rules.terms': '{name} loopt van {firstDay} tot en met {lastDay}. Budget: {budget}; na correcties hooguit {each} per persoon.',
   'reason.BadPeriod': 'De laatste dag ligt voor de eerste, of is al voorbij. Kies een andere dag.',
   'reason.BadBudget': 'De bedragen moeten boven nul zijn en in het budget passen.',
   'reason.BadLimits': 'De eerste leeftijd of inkomensgrens mag niet hoger zijn dan de tweede.',

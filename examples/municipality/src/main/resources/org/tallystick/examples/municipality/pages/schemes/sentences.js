@@ -1,5 +1,17 @@
 // What approver and auditor read for the calls of a scheme's order.
+import { formatDay, formatMoney } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { describeOffer } from './rules.js';
+import { t } from './texts.js';
 
-defineCallSentences({ 'offers.Describe': ({ offer }) => `${offer.title}: ${describeOffer(offer)}` });
+defineCallSentences({
+  'offers.Describe': ({ offer }) => `${offer.title}: ${describeOffer(offer)}`,
+  'entitlement.SetScheme': ({ scheme, terms }) =>
+    t('rules.terms', {
+      name: scheme.name,
+      firstDay: formatDay(terms.from),
+      lastDay: formatDay(Date.parse(terms.until) - 1),
+      budget: formatMoney(terms.budget),
+      each: formatMoney(terms.each),
+    }),
+});

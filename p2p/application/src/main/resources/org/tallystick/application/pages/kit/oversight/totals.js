@@ -14,7 +14,7 @@ import { t } from './texts.js';
  * The browser counts the calls, so none can be left out. The sums and the counts of dossiers are the server's.
  * @param {OrderView} view
  * @param {ReadOrder} calls
- * @returns {Child} nothing for an order of one call, which says it all
+ * @returns {Child} nothing for an order of one call, or of one step with different calls, which say it all
  */
 export function totalsCard({ summary, totals, created, changedFields }, { steps }) {
   const calls = steps.flatMap(withoutBookkeeping);
@@ -43,5 +43,6 @@ export function totalsCard({ summary, totals, created, changedFields }, { steps 
     counted({ field }, count, t('order.changedField', { field: pathLabel(parsePath(field)) })),
   );
   const items = [...ofCalls, ...ofFields, ...(created > 0 ? [t('order.created', { count: created })] : [])];
-  return calls.length > 1 && card(t('order.totals'), lines(items));
+  const hasNothingToAdd = steps.length === 1 && counts.size === calls.length;
+  return calls.length > 1 && !hasNothingToAdd && card(t('order.totals'), lines(items));
 }

@@ -1,0 +1,65 @@
+package org.tallystick.acceptance;
+
+import org.junit.jupiter.api.AfterEach;
+import org.tallystick.examples.municipality.demo.Desk;
+import java.time.Duration;
+import java.io.IOException;
+import java.util.List;
+import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import java.util.Optional;
+import com.microsoft.playwright.Page;
+import java.nio.file.Path;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+
+/** The neighbour takes over a town of this test's own, while the old server keeps its files. */
+class TownTakeoverIT extends TownBrowser {
+    TownTakeoverIT(@TempDir Path directory) throws IOException {
+        super(MadeUpTown.start(directory));
+    }
+
+    @AfterEach
+    void end() {
+        town.close();
+    }
+
+    @Test
+    void nothingIsLostAndNoReceiptSaysThatAllHaveErased() throws IOException {
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Overname"));
+        Resident stays = Residents.household(town, scheme);
+        Resident leaves = Residents.household(town, scheme);
+        Path oldServer = town.home(MadeUpTown.TOWN);
+
+        town.takeOver();
+
+        assertThat(oldServer.resolve("attachments")).isNotEmptyDirectory();
+        assertThat(Residents.resident(town, stays.id())).isEqualTo(stays);
+        Residents.activate(town, stays, scheme);
+        Desk.erase(town, leaves.id());
+        town.advance(Duration.ofDays(4));
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(receipts())
+                .isNotEmpty()
+                .allMatch(receipt -> receipt.missing().isEmpty()));
+        assertThat(receipts()).noneMatch(ErasureReceipt::isComplete).allSatisfy(receipt -> assertThat(receipt.withLoss())
+                .extracting(Custodian::organisation)
+                .containsExactly(MadeUpTown.TOWN));
+
+        Page office = officer(0);
+        go(office, "office/erased");
+        look(office, "a lost server may still have it", "takeover");
+        assertThat(office.innerText("main")).doesNotContain("municipality: erased");
+    }
+
+    private List<ErasureReceipt> receipts() {
+        return town.officer(0).call(new ListErasures(Optional.empty()));
+    }
+}
