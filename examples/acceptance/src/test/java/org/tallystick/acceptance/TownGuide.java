@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 final class TownGuide {
     static final List<String> ORGANISATIONS = List.of("kerfstede", "neighbour", "foundation", "auditor");
 
+    private static final Path GUIDE = Path.of("../municipality/docs/run-a-town.md");
     private static final Pattern BLOCK = Pattern.compile("```(sh|properties)\n# (.*)\n([^`]*)```");
 
     /** Commands, or lines of settings, for some organisations. */
@@ -20,7 +21,7 @@ final class TownGuide {
 
     /** Those that found the town, and then those of the takeover. */
     static List<List<GuideBlock>> parts() throws IOException {
-        String guide = Files.readString(Path.of("../municipality/docs/run-a-town.md"));
+        String guide = Files.readString(GUIDE);
         return Stream.of(guide.split("## Take over", 2))
                 .map(part -> BLOCK.matcher(part)
                         .results()
@@ -34,10 +35,10 @@ final class TownGuide {
                 .toList();
     }
 
-    /** The modules of Java that the program's image has. */
+    /** The modules of Java that the image has, if it is built as the guide says. */
     static String modulesOfImage() throws IOException {
         String file = Files.readString(Path.of("../deploy/Containerfile"));
-        return found("--add-modules (\\S+)", file).replace("${MODULES}", found("ARG MODULES=(\\S+)", file));
+        return found("--add-modules (\\S+)", file).replace("${MODULES}", found("--build-arg MODULES=(\\S+)", Files.readString(GUIDE)));
     }
 
     /** The first group of a pattern in a text. */

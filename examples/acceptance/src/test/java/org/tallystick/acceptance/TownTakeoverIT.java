@@ -1,25 +1,26 @@
 package org.tallystick.acceptance;
 
-import org.junit.jupiter.api.AfterEach;
-import org.tallystick.examples.municipality.demo.Desk;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import java.util.Optional;
-import com.microsoft.playwright.Page;
-import java.nio.file.Path;
-import org.tallystick.examples.municipality.demo.Residents.Resident;
-import org.tallystick.examples.municipality.demo.Residents;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
 
 /** The neighbour takes over a town of this test's own, while the old server keeps its files. */
 class TownTakeoverIT extends TownBrowser {
@@ -46,12 +47,15 @@ class TownTakeoverIT extends TownBrowser {
         Residents.activate(town, stays, scheme);
         Desk.erase(town, leaves.id());
         town.advance(Duration.ofDays(4));
-        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(receipts())
-                .isNotEmpty()
-                .allMatch(receipt -> receipt.missing().isEmpty()));
-        assertThat(receipts()).noneMatch(ErasureReceipt::isComplete).allSatisfy(receipt -> assertThat(receipt.withLoss())
-                .extracting(Custodian::organisation)
-                .containsExactly(MadeUpTown.TOWN));
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(receipts())
+                        .isNotEmpty()
+                        .allMatch(receipt -> receipt.missing().isEmpty()));
+        assertThat(receipts())
+                .noneMatch(ErasureReceipt::isComplete)
+                .allSatisfy(receipt -> assertThat(receipt.withLoss())
+                        .extracting(Custodian::organisation)
+                        .containsExactly(MadeUpTown.TOWN));
 
         Page office = officer(0);
         go(office, "office/erased");

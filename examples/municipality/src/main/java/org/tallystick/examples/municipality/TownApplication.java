@@ -73,7 +73,8 @@ public final class TownApplication extends Application {
             String objections,
             String regulation,
             String publicUrl,
-            boolean isOperator, boolean isTrial,
+            boolean isOperator,
+            boolean isTrial,
             long height) {}
 
     /** For the service loader. */
@@ -143,7 +144,8 @@ public final class TownApplication extends Application {
                 settings.objections(),
                 settings.regulation(),
                 settings.publicUrl().toString(),
-                town.isOperator(), isTrial,
+                town.isOperator(),
+                isTrial,
                 town.kit().ledger().head().height());
     }
 }

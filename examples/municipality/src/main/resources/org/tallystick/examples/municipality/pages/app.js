@@ -13,5 +13,8 @@ startApplication({
     audit: () => import('./audit/role.js'),
   },
   load: loadTown,
-  footer: () => [town.help && el('p', t('frame.needHelp', { help: town.help })), town.isTrial && el('p', t('frame.trial'))],
+  footer: () => [
+    town.help && el('p', t('frame.needHelp', { help: town.help })),
+    town.isTrial && el('p', t('frame.trial')),
+  ],
 });

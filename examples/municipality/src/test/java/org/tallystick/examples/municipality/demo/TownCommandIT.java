@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +94,10 @@ class TownCommandIT {
         for (String file : List.of("successor.draft/ledger.backup", "municipality-at-neighbour/vault")) {
             try (ChildJvm town = start(home)) {
                 awaitServing(town);
-                town.process().outputWriter(StandardCharsets.UTF_8).append("takeover\n").flush();
+                town.process()
+                        .outputWriter(StandardCharsets.UTF_8)
+                        .append("takeover\n")
+                        .flush();
                 awaitMoment(town, () -> Files.exists(home.resolve(file)) || hasPrinted("runs the service now"));
             }
         }

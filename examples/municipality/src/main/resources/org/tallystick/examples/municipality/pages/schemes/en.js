@@ -65,7 +65,8 @@ export default {
   'note.schemes.closes': '{title} ends for good. All credit that is left lapses.',
   'note.schemes.extended': '{title} gets a budget of {budgetCents:money}, and runs to {lastDay:day}.',
   'note.schemes.present': 'Now it has {budgetCents:money}, and runs to {lastDay:day}.',
-  'rules.terms': '{name} runs from {firstDay} to {lastDay}. Budget: {budget}; after corrections at most {each} a person.',
+  'rules.terms':
+    '{name} runs from {firstDay} to {lastDay}. Budget: {budget}; after corrections at most {each} a person.',
   'reason.BadPeriod': 'The last day is before the first, or has passed. Choose another day.',
   'reason.BadBudget': 'The amounts must be above zero, and fit in the budget.',
   'reason.BadLimits': 'The first age or income must not be above the second.',

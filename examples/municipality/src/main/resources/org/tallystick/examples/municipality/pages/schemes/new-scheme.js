@@ -30,7 +30,7 @@ export function drawNewScheme() {
   const rules = el('p.lead');
   const fields = [
     inputField(t('newScheme.name'), 'title', { maxlength: 40 }),
-    selectField(t('newScheme.form'), 'form', Object.fromEntries(FORMS.map((one) => [one, formName(one)]))),
+    selectField(t('newScheme.form'), 'form', Object.fromEntries(FORMS.map((kind) => [kind, formName(kind)]))),
     amountFields(),
     price,
     eligibilityFields(),

@@ -25,7 +25,8 @@ export default {
   'scheme.resume': 'Hervat',
   'scheme.confirmEnd': 'Winkels hebben alles ingevoerd en de rest mag vervallen',
   'scheme.end': 'Beëindig voorgoed',
-  'rules.sentence': 'Wie {minAge} tot en met {maxAge} jaar is, krijgt bij een inkomen tot {fullIncome}% {amount} voor {purpose}.',
+  'rules.sentence':
+    'Wie {minAge} tot en met {maxAge} jaar is, krijgt bij een inkomen tot {fullIncome}% {amount} voor {purpose}.',
   'rules.term': 'Geldig van {firstDay} tot en met {lastDay}.',
   'rules.taper': 'Tot {maxIncome}% loopt dit af naar de helft.',
   'rules.twoAmounts': '{younger} (vanaf 12 jaar: {older})',
@@ -56,16 +57,19 @@ export default {
   'operation.ResumeScheme': 'Hervatten van een regeling voorbereid',
   'operation.CloseScheme': 'Einde van een regeling voorbereid',
   'operation.ExtendScheme': 'Verhogen of verlengen van een regeling voorbereid',
-  'note.schemes.new': '{title} loopt van {firstDay:day} tot en met {lastDay:day}, met een budget van {budgetCents:money}.',
+  'note.schemes.new':
+    '{title} loopt van {firstDay:day} tot en met {lastDay:day}, met een budget van {budgetCents:money}.',
   'note.schemes.price': 'Een aanbieder krijgt {priceCents:money} per keer.',
   'note.schemes.admitsKnown': '{count} bekende winkels worden meteen toegelaten.',
   'note.schemes.admitsKnown.one': 'Eén bekende winkel wordt meteen toegelaten.',
-  'note.schemes.repeatsUnguarded': 'Een tweede betaling binnen enkele seconden wordt in deze regeling niet tegengehouden.',
+  'note.schemes.repeatsUnguarded':
+    'Een tweede betaling binnen enkele seconden wordt in deze regeling niet tegengehouden.',
   'note.schemes.resumes': 'Mensen kunnen weer betalen met {title}.',
   'note.schemes.closes': '{title} stopt voorgoed. Al het tegoed dat over is, vervalt.',
   'note.schemes.extended': '{title} krijgt een budget van {budgetCents:money} en loopt tot en met {lastDay:day}.',
   'note.schemes.present': 'Nu is dat {budgetCents:money}, tot en met {lastDay:day}.',
-  'rules.terms': '{name} loopt van {firstDay} tot en met {lastDay}. Budget: {budget}; na correcties hooguit {each} per persoon.',
+  'rules.terms':
+    '{name} loopt van {firstDay} tot en met {lastDay}. Budget: {budget}; na correcties hooguit {each} per persoon.',
   'reason.BadPeriod': 'De laatste dag ligt voor de eerste, of is al voorbij. Kies een andere dag.',
   'reason.BadBudget': 'De bedragen moeten boven nul zijn en in het budget passen.',
   'reason.BadLimits': 'De eerste leeftijd of inkomensgrens mag niet hoger zijn dan de tweede.',

@@ -24,7 +24,10 @@ import { t } from './texts.js';
  */
 export async function drawScheme({ name }) {
   const listed = (await listSchemes()).find(({ scheme }) => scheme.name === name) ?? refuse('NotFound');
-  const changes = !listed.hasEnded && [extension(listed), listed.state === 'ACTIVE' ? stop(listed) : resumeOrEnd(listed)];
+  const changes = !listed.hasEnded && [
+    extension(listed),
+    listed.state === 'ACTIVE' ? stop(listed) : resumeOrEnd(listed),
+  ];
   return el('div.scheme-tiles', schemeCard(listed), changes);
 }
 
@@ -35,7 +38,8 @@ function extension({ scheme, last, plan }) {
     inputField(t('newScheme.lastDay'), 'last', { type: 'date', value: last, min: last }),
   ];
   /** @param {Record<string, string>} values */
-  const run = (values) => saveAndRedraw('ExtendScheme', { scheme, budget: parseCents(values.budget), last: values.last });
+  const run = (values) =>
+    saveAndRedraw('ExtendScheme', { scheme, budget: parseCents(values.budget), last: values.last });
   return card(t('scheme.extend'), form(fields, { label: t('schemes.askApproval'), run }));
 }
 
