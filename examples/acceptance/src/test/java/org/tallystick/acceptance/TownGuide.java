@@ -38,7 +38,8 @@ final class TownGuide {
     /** The modules of Java that the image has, if it is built as the guide says. */
     static String modulesOfImage() throws IOException {
         String file = Files.readString(Path.of("../deploy/Containerfile"));
-        return found("--add-modules (\\S+)", file).replace("${MODULES}", found("--build-arg MODULES=(\\S+)", Files.readString(GUIDE)));
+        return found("--add-modules (\\S+)", file)
+                .replace("${MODULES}", found("--build-arg MODULES=(\\S+)", Files.readString(GUIDE)));
     }
 
     /** The first group of a pattern in a text. */

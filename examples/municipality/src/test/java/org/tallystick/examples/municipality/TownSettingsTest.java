@@ -1,0 +1,64 @@
+package org.tallystick.examples.municipality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.node.NodeApplication.Setup;
+import org.tallystick.node.NodeApplication.Values;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+
+class TownSettingsTest {
+    private final Map<Setting, String> node =
+            new HashMap<>(Map.of(Setting.APPLICATION, TownApplication.NAME, Setting.GATEWAY_LISTEN, "127.0.0.1:8640"));
+    private final Map<String, String> town = new HashMap<>(Map.of(
+            "town.name", "Delft",
+            "town.address", "Markt 1",
+            "town.help", "14 015",
+            "town.iban", "nl91 abna 0417 1643 00"));
+
+    private TownSettings read(boolean isOperator) {
+        try (NodeSettings settings = new NodeSettings("", node, town)) {
+            Values values = settings.applicationValues().orElseThrow();
+            return TownSettings.read(
+                    new Setup(settings, values, Ledger.builder(), Optional.empty(), Optional.empty()), isOperator);
+        }
+    }
+
+    @Test
+    void lettersNameTheFirstAddressOfTheGateway() {
+        assertThat(read(true).publicUrl()).hasToString("http://127.0.0.1:8640/app/");
+        node.put(Setting.GATEWAY_ADDRESSES, "https://delft.example/pas/, https://other.example");
+        assertThat(read(true).publicUrl()).hasToString("https://delft.example/pas/app/");
+    }
+
+    @Test
+    void theAccountIsCheckedAndObjectionsGoToTheAddress() {
+        assertThat(read(true).iban()).isEqualTo("NL91ABNA0417164300");
+        assertThat(read(true).objections()).isEqualTo("Markt 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"town.name, ''", "town.address, ''", "town.help, ''", "town.iban, NL92ABNA0417164300", "town.bic, ABN"})
+    void aWrongSettingIsNamed(String key, String value) {
+        town.put(key, value);
+        assertThatThrownBy(() -> read(true))
+                .isInstanceOf(SettingException.class)
+                .hasMessageContaining("application." + key);
+    }
+
+    @Test
+    void theAuditorNeedsOnlyTheName() {
+        town.keySet().retainAll(Set.of("town.name"));
+        assertThat(read(false).name()).isEqualTo("Delft");
+    }
+}
