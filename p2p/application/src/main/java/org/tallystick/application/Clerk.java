@@ -41,6 +41,14 @@ public interface Clerk {
     <T extends Record> Version<T> file(Edit<T> edit, Call<?>... with);
 
     /**
+     * Files the next versions of different dossiers that are not guarded, many at once. All are checked before any is stored. They
+     * take several transactions, so after a failure some may be filed.
+     *
+     * @return in the order of the edits
+     */
+    <T extends Record> List<Version<T>> fileAll(List<Edit<T>> edits);
+
+    /**
      * Files a draft of a guarded dossier, for an order to {@linkplain Dossiers#adoption adopt}; otherwise as {@link #file}. A draft
      * holds its unique values, but staff take these over: the other draft is then discarded. A draft that no order adopts is erased
      * when the short term of its retention class ends.

@@ -61,6 +61,11 @@ class ServiceClerk implements Clerk {
     }
 
     @Override
+    public <T extends Record> List<Version<T>> fileAll(List<Edit<T>> edits) {
+        return kit.filing().file(filer, edits, false, List.of());
+    }
+
+    @Override
     public <T extends Record> Version<T> draft(Edit<T> edit, Call<?>... with) {
         return kit.filing().file(filer, List.of(edit), true, List.of(with)).get(0);
     }
