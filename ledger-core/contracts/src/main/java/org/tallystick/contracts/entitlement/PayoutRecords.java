@@ -113,7 +113,10 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** A clerk notes that the bank has debited a payout of a closed period. It makes nothing owed. */
     public record NoteDebit(PayoutId payout, Hash entry) implements Call<Void> {}
 
-    /** A payer books a debit by hand, a return after a debit, or a rejection instead of one. */
+    /**
+     * A payer books a debit by hand, a return after a debit, or a rejection instead of one. A debit after a rejection is taken
+     * from what the payee is owed, and reverts with {@link NotOpen} while that is less.
+     */
     public record Settle(PayoutId payout, Settlement settlement, Hash entry) implements Call<Void> {}
 
     /** The account of a payee. */

@@ -97,7 +97,29 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
     /** A return does not count towards the payer's amount, since paying it out again does. */
     void settle(Settle call, CallContext context) throws ContractRevert {
         authority.payer(context, call.payout().payee().scheme().name(), Amount.ZERO);
-        advance(context, call.payout(), call.settlement(), call.entry());
+        Optional<Payout> rejected = tables.payouts()
+                .get(context, call.payout())
+                .filter(payout -> payout.settlement() == Settlement.REJECTED);
+        if (rejected.isPresent() && call.settlement() == Settlement.DEBITED) {
+            debitAfterAll(context, call, rejected.get());
+        } else {
+            advance(context, call.payout(), call.settlement(), call.entry());
+        }
+    }
+
+    /** The bank has paid what was booked as rejected. That comes out of the payee's earnings, and counts as paying them out. */
+    private void debitAfterAll(CallContext context, Settle call, Payout payout) throws ContractRevert {
+        Payee payee = call.payout().payee();
+        Amount cents = payout.amount();
+        authority.payer(context, payee.scheme().name(), cents);
+        Balance old = tables.balance(context, payee);
+        requirePartOf(cents, old.payable());
+        useEntry(context, payee, call.entry());
+        put(context, call.payout(), new Payout(cents, payout.bankAccount(), payout.order(), Settlement.DEBITED, Optional.of(call.entry())));
+        refunds.cover(
+                context,
+                payee,
+                new Balance(old.owed().minus(cents), old.debt(), old.paidOut().plus(cents), old.repaid()));
     }
 
     private void advance(CallContext context, PayoutId id, Settlement next, Hash entry) throws ContractRevert {

@@ -92,4 +92,17 @@ class PayoutRulesTest extends TownBench {
         assertThat(budget()).isEqualTo(budget(30_000, 0, 1_000, 300));
         assertThat(payOut(payee, 700).period()).isEqualTo(2);
     }
+
+    @Test
+    void aDebitAfterARejectionComesOutOfWhatIsOwed() throws Exception {
+        pay(1_000);
+        PayoutId first = payOut(payee, 1_000);
+        settle(first, Settlement.REJECTED, "rejection");
+        PayoutId second = payOut(payee, 1_000);
+        assertReverts(new NotOpen(Amount.ZERO), () -> settle(first, Settlement.DEBITED, "late"));
+        settle(second, Settlement.REJECTED, "withdrawn");
+        settle(first, Settlement.DEBITED, "late");
+        assertReverts(new WrongSettlement(Settlement.DEBITED), () -> settle(first, Settlement.DEBITED, "again"));
+        assertReverts(new NotOpen(Amount.ZERO), () -> payOut(payee, 1));
+    }
 }

@@ -62,6 +62,9 @@ final class PlayBank {
 
     private void settle(PayoutId id, Settlement settlement, Hash entry) {
         use(id.payee(), entry);
+        if (settlement == Settlement.DEBITED && !debited.contains(id) && undone.remove(id)) { // paid though rejected
+            cash.merge(id.payee(), transfers.get(id), Long::sum);
+        }
         assertThat(undone).as("payouts that came back").doesNotContain(id);
         assertThat(debited.contains(id))
                 .as("a debit comes before a return only")
