@@ -115,7 +115,10 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         Balance old = tables.balance(context, payee);
         requirePartOf(cents, old.payable());
         useEntry(context, payee, call.entry());
-        put(context, call.payout(), new Payout(cents, payout.bankAccount(), payout.order(), Settlement.DEBITED, Optional.of(call.entry())));
+        put(
+                context,
+                call.payout(),
+                new Payout(cents, payout.bankAccount(), payout.order(), Settlement.DEBITED, Optional.of(call.entry())));
         refunds.cover(
                 context,
                 payee,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.model.Hash;
 
@@ -19,7 +20,8 @@ public final class Annexes {
     /** Each takes the id of a household. */
     private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
             (town, id) -> new Annex(RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id)),
-            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false));
+            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false),
+            PayoutsPart::annex);
 
     private Annexes() {}
 

@@ -1,12 +1,93 @@
 package org.tallystick.examples.municipality.payouts;
 
+import java.util.Collections;
+import java.util.List;
 import org.tallystick.application.Application;
+import org.tallystick.application.Lists;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.Annexes.Annex;
+import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
+import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
+import org.tallystick.examples.municipality.payouts.BankOperations.EraseBankFile;
+import org.tallystick.examples.municipality.payouts.BankOperations.ListBankTasks;
+import org.tallystick.examples.municipality.payouts.BankOperations.ListBankUploads;
+import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
+import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.BookRepayment;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ListOwed;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ListPeriods;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
-/** What this package adds to the application. */
+/** Registers what this package adds to the application. */
 public final class PayoutsPart {
     private PayoutsPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers its kinds of dossier and order, and the lists, at both nodes; all else at the town's. */
+    public static void install(Town town, Application.Definition application) {
+        PeriodOrders periods = new PeriodOrders(town);
+        SettlementOrders settlements = new SettlementOrders(town);
+        CounterClaims claims = new CounterClaims(town);
+        PayeeAccounts accounts = new PayeeAccounts(town);
+        BankTasks tasks = new BankTasks(town);
+        BankEvidence evidence = new BankEvidence(town);
+        OrderKind erasing =
+                Town.orderKind("erase-bank-file").notes(order -> List.of(Note.warning("payouts.erasesFile")));
+        BankDossiers.KINDS.forEach(application::keep);
+        List.of(periods.kind(), accounts.kind(), erasing).forEach(application::order);
+        settlements.kinds().forEach(application::order);
+        claims.kinds().forEach(application::order);
+        application.index(PayoutBook.TABLE, "settlement");
+
+        application.read(ListPeriods.class, Town.STAFF, (list, request) -> periods.list(list));
+        application.read(ShowPeriod.class, Town.STAFF, (show, request) -> periods.show(show.period()));
+        application.read(ListBankTasks.class, Town.STAFF, (list, request) -> tasks.list(settlements.waiting()));
+        application.read(ListBankUploads.class, Town.STAFF, (list, request) -> evidence.latest());
+        if (!town.isOperator()) {
+            return;
+        }
+        application.index(OwedMoney.TABLE, "owed");
+        application.index(OwedMoney.TABLE, "debt");
+        application.read(ListOwed.class, Town.OFFICERS, (list, request) -> periods.owed());
+        application.write(PreparePeriod.class, Town.OFFICERS, periods::prepare);
+        application.write(DownloadPaymentFile.class, Town.OFFICERS, new PaymentFiles(town)::download);
+        application.write(UploadBankFile.class, Town.OFFICERS, new BankIntake(town, settlements)::upload);
+        application.read(DownloadBankFile.class, Town.OFFICERS, (wish, request) -> evidence.download(wish.upload()));
+        application.write(
+                EraseBankFile.class,
+                Town.OFFICERS,
+                (wish, request) -> request.prepare(erasing, evidence.erasure(wish.upload())));
+        application.write(SettleByHand.class, Town.OFFICERS, settlements::settleByHand);
+        application.act(DismissBankTask.class, Town.OFFICERS, (wish, request) -> tasks.dismiss(wish.task(), request));
+        application.write(BookRepayment.class, Town.OFFICERS, claims::repay);
+        application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
+        application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
+        application.read(OwnPayouts.class, town.shops().or(town.holders()), (own, request) -> accounts.own(request));
+    }
+
+    /** The bank's files that may name a family. It is open while one of the family's payouts is unsettled, or has a task. */
+    public static Annex annex(Town town, Hash household) {
+        PayoutBook book = new PayoutBook(town);
+        List<AccountId> rights = town.dossiers().history(household, Household.class).stream()
+                .flatMap(version -> version.value().rights().stream())
+                .distinct()
+                .toList();
+        List<Line> payouts = rights.stream()
+                .flatMap(right -> book.latestTo(right, Lists.MAX_ROWS).stream())
+                .toList();
+        boolean isOpen = payouts.stream().anyMatch(line -> line.is(Settlement.ORDERED))
+                || !Collections.disjoint(rights, new BankTasks(town).payeesInDoubt(task -> true));
+        return new Annex(new BankEvidence(town).filesNaming(household, payouts), isOpen);
+    }
 }

@@ -1,0 +1,228 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/**
+ * A bank for the demonstration and for tests. It reads payment files by itself, keeps the balance of every account, and reports as
+ * real banks do. It takes each message id once. For one thread.
+ */
+public final class MadeUpBank {
+    /** What the town's account holds unless another amount is given: ten million euros. */
+    public static final long OPENING_CENTS = 1_000_000_000;
+
+    /** How the transfers of a file stand in a statement. */
+    public enum Layout {
+        /** An entry for each. */
+        SINGLE,
+        /** One entry, with each as a transaction. */
+        BATCH_WITH_DETAILS,
+        /** One entry, with the file's id and a count. */
+        BATCH_ONLY
+    }
+
+    /** A way to write: the version of camt from 2 to 8, and the layout. */
+    public record Style(int version, Layout layout) {
+        /** The latest version, with all details. */
+        public static final Style USUAL = new Style(8, Layout.BATCH_WITH_DETAILS);
+
+        /** Each of 21 numbers in a row gives another style. */
+        public static Style numbered(long number) {
+            return new Style(2 + Math.floorMod(number, 7), Layout.values()[Math.floorMod(number, 3)]);
+        }
+    }
+
+    /** A transaction on the town's account; negative if it leaves. */
+    record Movement(String reference, String name, String iban, long cents, String text, boolean isReturn) {}
+
+    /** Transactions that were booked together. The id of the file is empty unless they are its transfers. */
+    record Posting(String bankReference, LocalDate day, String fileId, List<Movement> movements) {
+        long cents() {
+            return movements.stream().mapToLong(Movement::cents).sum();
+        }
+    }
+
+    private final String townIban;
+    private final Map<String, Long> balances = new HashMap<>();
+    private final Set<String> closed = new HashSet<>();
+    private final Set<String> refused = new HashSet<>();
+    private final Set<String> files = new HashSet<>();
+    private final List<Posting> unreported = new ArrayList<>();
+    private int serial;
+
+    /** A bank at which only the town has money. */
+    public MadeUpBank(String townIban, long openingCents) {
+        this.townIban = townIban;
+        balances.put(townIban, openingCents);
+    }
+
+    /** The statement of a new bank that has carried out one payment file. */
+    public static byte[] answer(byte[] paymentFile) {
+        MadeUpBank bank = new MadeUpBank(text(parse(paymentFile), "DbtrAcct", "IBAN"), OPENING_CENTS);
+        bank.submit(paymentFile);
+        return bank.statement(Style.USUAL);
+    }
+
+    /** The cents in an account; 0 at first. */
+    public long balanceOf(String iban) {
+        return balances.getOrDefault(iban, 0L);
+    }
+
+    /** From now on a transfer to an account is debited, and comes back (AC04). */
+    public void close(String iban) {
+        closed.add(iban);
+    }
+
+    /** From now on a transfer to an account is rejected, and never booked (AC01). */
+    public void refuse(String iban) {
+        refused.add(iban);
+    }
+
+    /** Undoes {@link #close} and {@link #refuse}. */
+    public void reopen(String iban) {
+        closed.remove(iban);
+        refused.remove(iban);
+    }
+
+    /**
+     * Carries out a payment file of version .03 or .09.
+     *
+     * @return a status report (pain.002) if the file is a duplicate, or some of its transfers are rejected
+     * @throws IllegalArgumentException if it is not well-formed, is for another account, or its count or sum is wrong
+     */
+    public Optional<byte[]> submit(byte[] paymentFile) {
+        Element file = parse(paymentFile);
+        String id = text(file, "MsgId");
+        List<Movement> transfers = transfersOf(file);
+        if (!files.add(id)) {
+            return Optional.of(BankLetters.fileRejection(id, "AM05"));
+        }
+        LocalDate day = LocalDate.parse(text(file, "ReqdExctnDt"));
+        Map<Boolean, List<Movement>> byRefusal =
+                transfers.stream().collect(Collectors.partitioningBy(transfer -> refused.contains(transfer.iban())));
+        post(day, id, byRefusal.get(false));
+        byRefusal.get(false).stream()
+                .filter(sent -> closed.contains(sent.iban()))
+                .map(sent -> new Movement(
+                        sent.reference(), sent.name(), sent.iban(), -sent.cents(), sent.text(), /* isReturn= */ true))
+                .forEach(back -> post(day, "", List.of(back)));
+        return Optional.of(byRefusal.get(true))
+                .filter(rejected -> !rejected.isEmpty())
+                .map(rejected -> BankLetters.transferRejections(id, rejected));
+    }
+
+    /** Rejects a whole file for lack of funds, and forgets it: submitted again, it is carried out. Returns the status report. */
+    public byte[] rejectWhole(byte[] paymentFile) {
+        return BankLetters.fileRejection(text(parse(paymentFile), "MsgId"), "AM04");
+    }
+
+    /** Somebody transfers money to the town. Returns the bank's reference. */
+    public String transferToTown(String iban, long cents, String text, LocalDate day) {
+        post(day, "", List.of(new Movement("NOTPROVIDED", "Rekeninghouder", iban, cents, text, /* isReturn= */ false)));
+        return unreported.get(unreported.size() - 1).bankReference();
+    }
+
+    /** The statement (camt.053) of all since the last one. */
+    public byte[] statement(Style style) {
+        byte[] statement = new BankLetters(townIban, style, ++serial, unreported).statement(balanceOf(townIban));
+        unreported.clear();
+        return statement;
+    }
+
+    /** A notification (camt.054) of what the next statement will have. */
+    public byte[] notification(Style style) {
+        return new BankLetters(townIban, style, ++serial, unreported).notification();
+    }
+
+    /** An archive of some files. */
+    public static byte[] zip(byte[]... members) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream archive = new ZipOutputStream(bytes)) {
+            for (int i = 0; i < members.length; i++) {
+                archive.putNextEntry(new ZipEntry("afschrift-" + (i + 1) + ".xml"));
+                archive.write(members[i]);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private void post(LocalDate day, String fileId, List<Movement> movements) {
+        for (Movement movement : movements) {
+            balances.merge(townIban, movement.cents(), Long::sum);
+            balances.merge(movement.iban(), -movement.cents(), Long::sum);
+        }
+        if (!movements.isEmpty()) {
+            unreported.add(new Posting("MUB" + ++serial, day, fileId, movements));
+        }
+    }
+
+    private List<Movement> transfersOf(Element file) {
+        NodeList elements = file.getElementsByTagName("CdtTrfTxInf");
+        List<Movement> transfers = IntStream.range(0, elements.getLength())
+                .mapToObj(index -> (Element) elements.item(index))
+                .map(transfer -> new Movement(
+                        text(transfer, "EndToEndId"),
+                        text(transfer, "Cdtr", "Nm"),
+                        text(transfer, "CdtrAcct", "IBAN"),
+                        -cents(text(transfer, "InstdAmt")),
+                        text(transfer, "Ustrd"),
+                        /* isReturn= */ false))
+                .toList();
+        if (!text(file, "DbtrAcct", "IBAN").equals(townIban)
+                || Integer.parseInt(text(file, "NbOfTxs")) != transfers.size()
+                || cents(text(file, "CtrlSum"))
+                        != -transfers.stream().mapToLong(Movement::cents).sum()) {
+            throw new IllegalArgumentException("the account, the count or the sum of the payment file is wrong");
+        }
+        return transfers;
+    }
+
+    private static long cents(String euros) {
+        return new BigDecimal(euros).movePointRight(2).longValueExact();
+    }
+
+    private static String text(Element parent, String... path) {
+        Element element = parent;
+        for (String name : path) {
+            element = (Element) element.getElementsByTagName(name).item(0);
+            if (element == null) {
+                throw new IllegalArgumentException("the payment file lacks " + name);
+            }
+        }
+        return element.getTextContent().strip();
+    }
+
+    private static Element parse(byte[] file) {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            return factory.newDocumentBuilder()
+                    .parse(new ByteArrayInputStream(file))
+                    .getDocumentElement();
+        } catch (IOException | ParserConfigurationException | SAXException e) {
+            throw new IllegalArgumentException("the payment file is not well-formed XML", e);
+        }
+    }
+}

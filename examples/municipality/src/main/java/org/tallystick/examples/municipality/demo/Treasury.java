@@ -1,0 +1,104 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.payouts.BankOperations.ListBankTasks;
+import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
+import org.tallystick.examples.municipality.payouts.BankOperations.TaskList;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ListOwed;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodView;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Does over HTTP what the officers' screens for payouts do. The first officer prepares, and the second approves. */
+public record Treasury(MadeUpTown town) {
+    /** What is owed in some schemes; in all without any. */
+    public List<Owed> owed(Scheme... schemes) {
+        return town.officer(0).call(new ListOwed()).owed().stream()
+                .filter(owed -> schemes.length == 0
+                        || List.of(schemes).contains(owed.payee().scheme()))
+                .toList();
+    }
+
+    /** Closes the period for some schemes, or for all, and returns its number. Refused with {@code NothingDue} if it is empty. */
+    public long closePeriod(Scheme... schemes) {
+        return town.carryOut(PreparePeriod.of(schemes)).period();
+    }
+
+    /** The payment file of a period, in version .09. */
+    public byte[] download(long period) {
+        return download(period, PainVersion.V09);
+    }
+
+    /** The payment file of a period. */
+    public byte[] download(long period, PainVersion version) {
+        return bytesOf(town.officer(0).call(new DownloadPaymentFile(period, version)));
+    }
+
+    /** The content of a download. */
+    public static byte[] bytesOf(Download download) {
+        try (InputStream content = download.content().open()) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Uploads a bank's file, and has its returns and rejections approved. */
+    public UploadReport upload(byte[] file) {
+        return town.carryOut(new UploadBankFile(Blob.of(Bytes.copyOf(file))));
+    }
+
+    /** One officer uploads a bank's file. Its order, if any, stays an unsigned draft. */
+    public UploadReport uploadAlone(byte[] file) {
+        return town.officer(0).call(new UploadBankFile(Blob.of(Bytes.copyOf(file))));
+    }
+
+    /** A whole round: closes the period, gives its file to the bank, and reads the answers. Each period has another style. */
+    public long payOut(MadeUpBank bank, Scheme... schemes) {
+        long period = closePeriod(schemes);
+        boolean isEven = period % 2 == 0;
+        bank.submit(download(period, isEven ? PainVersion.V03 : PainVersion.V09))
+                .ifPresent(this::upload);
+        byte[] statement = bank.statement(Style.numbered(period));
+        upload(isEven ? MadeUpBank.zip(statement) : statement);
+        return period;
+    }
+
+    /** A period with its payouts. */
+    public PeriodView period(long period) {
+        return town.officer(0).call(new ShowPeriod(period));
+    }
+
+    /** The open tasks. */
+    public TaskList tasks() {
+        return town.officer(0).call(new ListBankTasks());
+    }
+
+    /** Settles payouts by hand, and closes a task if one is given. */
+    public void settle(Optional<Hash> task, Settlement settlement, PayoutId... payouts) {
+        town.carryOut(
+                new SettleByHand(task, List.of(payouts), Optional.of(settlement), "Gezien op de site van de bank"));
+    }
+
+    /** Closes a task without a booking. */
+    public void close(Hash task) {
+        town.carryOut(new SettleByHand(Optional.of(task), List.of(), Optional.empty(), "Uitgezocht met de bank"));
+    }
+}

@@ -1,0 +1,136 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.UnreadableFileException.Problem;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.bank.BankStatement;
+import org.tallystick.application.bank.PaymentFile;
+import org.tallystick.application.bank.PaymentFile.Rejected;
+import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Takes in a bank's file. One officer's upload only notes debits and raises tasks, and neither makes money payable.
+ *
+ * <p>It writes evidence, tasks, bookings and debits in this order. Wherever it is interrupted, the same upload completes it.
+ */
+final class BankIntake {
+    private static final int MAX_TASKS = 10_000;
+    private static final int BOOKINGS_PER_DOSSIER = 100;
+
+    /** An entry without a reference is compared with the payouts of so many of the last periods, beside the open ones. */
+    private static final int RECENT_PERIODS = 2;
+
+    private final Town town;
+    private final PayoutBook book;
+    private final SettlementOrders settlements;
+
+    BankIntake(Town town, SettlementOrders settlements) {
+        this.town = town;
+        this.book = new PayoutBook(town);
+        this.settlements = settlements;
+    }
+
+    UploadReport upload(UploadBankFile wish, WriteRequest request) throws IOException {
+        byte[] file;
+        try (InputStream content = wish.file().open()) {
+            file = content.readAllBytes();
+        }
+        try {
+            List<BankStatement> statements = statementsOf(file);
+            List<Rejected> rejections = statements.isEmpty() ? PaymentFile.readRejections(file) : rejectionsOf(file);
+            return take(Bytes.wrap(file), statements, rejections, request);
+        } catch (UnreadableFileException e) {
+            throw Operation.refusal("BankFile." + e.problem(), "place", e.place());
+        }
+    }
+
+    private static List<BankStatement> statementsOf(byte[] file) throws UnreadableFileException {
+        try {
+            return BankStatement.read(file);
+        } catch (UnreadableFileException e) {
+            return noneIfAbsent(e);
+        }
+    }
+
+    /** An archive may have status reports beside its statements. */
+    private static List<Rejected> rejectionsOf(byte[] file) throws UnreadableFileException {
+        try {
+            return PaymentFile.readRejections(file);
+        } catch (UnreadableFileException e) {
+            return noneIfAbsent(e);
+        }
+    }
+
+    private static <T> List<T> noneIfAbsent(UnreadableFileException fault) throws UnreadableFileException {
+        if (fault.problem() != Problem.OTHER_MESSAGE) {
+            throw fault;
+        }
+        return List.of();
+    }
+
+    /** One at a time: two files with different bookings of one payout must not both be its first. */
+    private synchronized UploadReport take(
+            Bytes file, List<BankStatement> statements, List<Rejected> rejections, WriteRequest request) {
+        long open = book.openPeriod();
+        Set<Long> named = Stream.concat(
+                        statements.stream().flatMap(BankReferences::periodsIn),
+                        rejections.stream()
+                                .flatMap(one -> BankReferences.periodsIn(one.fileId() + " " + one.reference())))
+                .filter(period -> period > 0 && period < open)
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<Long> periods = new TreeSet<>(named);
+        book.unsettled().forEach(line -> periods.add(line.id().period()));
+        LongStream.range(Math.max(1, open - RECENT_PERIODS), open).forEach(periods::add);
+
+        BankEvidence evidence = new BankEvidence(town);
+        Hash upload = evidence.idOf(file);
+        BankReading reading = new BankReading(town, upload, periods);
+        reading.readStatements(statements);
+        reading.readRejections(rejections);
+        Operation.require(reading.tasks().size() <= MAX_TASKS, "BankFileTooLarge");
+        named.addAll(reading.named());
+
+        evidence.keep(file, statements, named, request);
+        List<Version<BankTask>> tasks = new BankTasks(town).raise(reading.tasks(), request);
+        record(upload, reading, request);
+        return reading.report(
+                book.unsettled().size(), tasks.stream().map(Version::id).toList(), settlements.follow(tasks, request));
+    }
+
+    private void record(Hash upload, BankReading reading, Clerk clerk) {
+        List<Edit<SeenBookings>> edits = new ArrayList<>();
+        reading.seen().forEach((period, bookings) -> {
+            for (int from = 0; from < bookings.size(); from += BOOKINGS_PER_DOSSIER) {
+                int to = Math.min(bookings.size(), from + BOOKINGS_PER_DOSSIER);
+                edits.add(Edit.create(new SeenBookings(period, upload, bookings.subList(from, to))));
+            }
+        });
+        if (!edits.isEmpty()) {
+            clerk.fileAll(edits);
+        }
+        BankReferences references = BankReferences.of(town);
+        clerk.callEach(reading.debits().stream()
+                .map(payout -> new NoteDebit(payout, references.mark(payout, Settlement.DEBITED)))
+                .toList());
+    }
+}

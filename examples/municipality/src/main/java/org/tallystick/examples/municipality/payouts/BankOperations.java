@@ -1,0 +1,102 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation.Read;
+import org.tallystick.application.Operation.Write;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.SignedBy;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodRow;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** The operations on what the bank reports, with their answers. */
+public final class BankOperations {
+    private BankOperations() {}
+
+    /** Reads statements (camt.052 to .054) or status reports (pain.002), also zipped. Harmless to repeat. */
+    public record UploadBankFile(Blob file) implements Write<UploadReport> {}
+
+    /**
+     * What a file has said.
+     *
+     * @param debited the payouts that it has settled
+     * @param known the bookings that were known already
+     * @param unrelated the entries that are not ours, or not booked yet
+     * @param unchecked the statements without both balances
+     * @param stillOpen the payouts of all periods about which the bank has still said nothing
+     * @param tasks the open tasks that it has given, now or before
+     * @param order for its returns and rejections, which count only once a second officer approves
+     */
+    public record UploadReport(
+            Hash upload,
+            int debited,
+            int known,
+            int unrelated,
+            int unchecked,
+            long stillOpen,
+            List<Hash> tasks,
+            Optional<Draft> order) {}
+
+    /** Lists the open tasks, the oldest first and at most 200. For officers and auditors. */
+    public record ListBankTasks() implements Read<TaskList> {}
+
+    /**
+     * All that needs a person.
+     *
+     * @param overdue periods with payouts that no statement has shown within a week; only settling these ends such a task
+     */
+    public record TaskList(List<TaskRow> tasks, boolean hasMore, List<PeriodRow> overdue) {}
+
+    /**
+     * An open task.
+     *
+     * @param payout that it concerns, if it concerns one
+     * @param waiting the order that would close it
+     */
+    public record TaskRow(
+            Hash id,
+            BankTask task,
+            boolean needsTwo,
+            Optional<UploadRow> upload,
+            Optional<PayoutRow> payout,
+            Optional<Hash> waiting) {}
+
+    /** Lists the last 100 files that were uploaded. For officers and auditors. */
+    public record ListBankUploads() implements Read<List<UploadRow>> {}
+
+    /**
+     * A file, and who brought it first.
+     *
+     * @param followsOn whether other files end with the balances with which it begins
+     */
+    public record UploadRow(Hash id, SignedBy uploader, BankUpload upload, boolean followsOn) {}
+
+    /** Fetches an uploaded file. For officers. */
+    public record DownloadBankFile(Hash upload) implements Read<Download> {}
+
+    /** Prepares the erasure of an uploaded file. What it has settled, and who brought it, stays. */
+    public record EraseBankFile(Hash upload) implements Write<Draft> {}
+
+    /**
+     * Prepares a decision by hand: it closes a task, settles payouts, or both.
+     *
+     * @param settlement of all the payouts; empty if there are none
+     * @param explanation the auditor reads it, so it must name no resident
+     */
+    public record SettleByHand(
+            Optional<Hash> task,
+            @MaxItems(5_000) List<PayoutId> payouts,
+            Optional<Settlement> settlement,
+            @MaxBytes(2_000) String explanation)
+            implements Write<Draft> {}
+
+    /** Closes a task in which no money is at stake. One officer can. */
+    public record DismissBankTask(Hash task) implements Write<Void> {}
+}

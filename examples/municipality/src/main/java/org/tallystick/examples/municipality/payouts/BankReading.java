@@ -1,0 +1,220 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.bank.BankStatement;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.bank.PaymentFile.Rejected;
+import org.tallystick.application.bank.Reconciliation;
+import org.tallystick.application.bank.Reconciliation.Booking;
+import org.tallystick.application.bank.Reconciliation.Conclusion;
+import org.tallystick.application.bank.Reconciliation.Finding;
+import org.tallystick.application.bank.Reconciliation.Ordered;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBooking;
+import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
+import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
+import org.tallystick.model.Hash;
+
+/** What one uploaded file means for the payouts of some periods. It only reads. For one request. */
+final class BankReading {
+    /** Longer than any that ISO 20022 allows; a task has room for no more. */
+    private static final int MAX_TEXT = 64;
+
+    private final Town town;
+    private final Hash upload;
+    private final BankReferences references;
+    private final Map<String, Line> byReference = new LinkedHashMap<>();
+    private final Map<String, Long> byFileId = new HashMap<>();
+    private final Map<Hash, BankTask> tasks = new LinkedHashMap<>();
+    private final List<SeenBooking> seen = new ArrayList<>();
+    private final Set<PayoutId> debits = new LinkedHashSet<>();
+    private final Set<Long> named = new TreeSet<>();
+    private int known;
+    private int unrelated;
+    private int unchecked;
+
+    BankReading(Town town, Hash upload, Set<Long> periods) {
+        this.town = town;
+        this.upload = upload;
+        this.references = BankReferences.of(town);
+        for (long period : periods) {
+            byFileId.put(references.fileId(period), period);
+            new PayoutBook(town).of(period).forEach(line -> byReference.put(references.reference(line.id()), line));
+        }
+    }
+
+    /** By their ids. */
+    Map<Hash, BankTask> tasks() {
+        return tasks;
+    }
+
+    /** The bookings that no statement had shown, by period. */
+    Map<Long, List<SeenBooking>> seen() {
+        return seen.stream()
+                .collect(Collectors.groupingBy(
+                        booking -> byReference.get(booking.reference()).id().period()));
+    }
+
+    /** The payouts whose debit the ledger lacks. */
+    Set<PayoutId> debits() {
+        return debits;
+    }
+
+    /** The periods of which the file may name a payee. */
+    Set<Long> named() {
+        return named;
+    }
+
+    UploadReport report(long stillOpen, List<Hash> openTasks, Optional<Draft> order) {
+        return new UploadReport(upload, debits.size(), known, unrelated, unchecked, stillOpen, openTasks, order);
+    }
+
+    void readStatements(List<BankStatement> statements) {
+        Reconciliation result;
+        try {
+            result = Reconciliation.of(new Iban(town.settings().iban()), transfers(), statements);
+        } catch (IllegalArgumentException e) {
+            throw Operation.refusal("BankFileTooLarge");
+        }
+        unchecked = result.unchecked().size();
+        Set<String> debited = result.transfers().stream()
+                .filter(transfer -> transfer.debited().isPresent())
+                .map(Ordered::reference)
+                .collect(Collectors.toSet());
+        result.findings().forEach(finding -> take(finding, debited.contains(finding.reference())));
+    }
+
+    /** A booking by hand has no date and reference, so the first statement that shows it is not taken for a second one. */
+    private List<Ordered> transfers() {
+        Map<String, Booking> debited = new HashMap<>();
+        Map<String, Booking> returned = new HashMap<>();
+        byFileId.values().stream()
+                .flatMap(period -> BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream())
+                .flatMap(version -> version.value().bookings().stream())
+                .forEach(old -> (old.isReturn() ? returned : debited).putIfAbsent(old.reference(), old.booking()));
+        Recipients recipients = new Recipients(town);
+        List<Ordered> transfers = new ArrayList<>();
+        byReference.forEach((reference, line) -> transfers.add(new Ordered(
+                reference,
+                references.fileId(line.id().period()),
+                recipients
+                        .pinned(line)
+                        .map(recipient -> recipient.creditor().iban())
+                        .orElse(""),
+                line.cents(),
+                line.is(Settlement.REJECTED),
+                Optional.ofNullable(debited.get(reference)).filter(booking -> !line.is(Settlement.REJECTED)),
+                Optional.ofNullable(returned.get(reference)))));
+        return transfers;
+    }
+
+    private void take(Finding finding, boolean isDebited) {
+        Conclusion conclusion = finding.conclusion();
+        if (conclusion == Conclusion.NOT_OURS || conclusion == Conclusion.NOT_BOOKED) {
+            unrelated++;
+            return;
+        }
+        Operation.require(
+                finding.booking().bankReference().length() <= MAX_TEXT, "BankFile.BAD_VALUE", "place", finding.place());
+        Optional<Line> line = Optional.ofNullable(byReference.get(finding.reference()));
+        line.ifPresent(found -> named.add(found.id().period()));
+        if (conclusion.needsPerson()) {
+            if (!(conclusion == Conclusion.RETURN_WITHOUT_DEBIT
+                    && line.orElseThrow().is(Settlement.RETURNED))) {
+                addTask(finding, line);
+            }
+            return;
+        }
+        Line ours = line.orElseThrow();
+        if (conclusion != Conclusion.ALREADY_KNOWN) {
+            seen.add(new SeenBooking(finding.reference(), conclusion == Conclusion.RETURNED, finding.booking()));
+        }
+        if (conclusion == Conclusion.RETURNED && !ours.is(Settlement.RETURNED)) {
+            addTask(finding, line);
+        } else if (!(isDebited && ours.is(Settlement.ORDERED) && debits.add(ours.id()))) {
+            known++;
+        }
+    }
+
+    /** A return that was read before its debit is the same task afterwards. */
+    private void addTask(Finding finding, Optional<Line> line) {
+        String key = finding.key().replaceFirst("^" + Conclusion.RETURN_WITHOUT_DEBIT, Conclusion.RETURNED.name());
+        BankTask task = new BankTask(
+                finding.conclusion().name(),
+                upload,
+                cut(finding.place()),
+                line.map(found -> found.id().period()),
+                line.map(Line::id),
+                finding.booking(),
+                cut(finding.amount()),
+                cut(finding.returnReason()),
+                /* isOpen= */ true);
+        tasks.putIfAbsent(town.kit().secret("bank task " + key), task);
+    }
+
+    /** Where a report names transfers of a file that it rejects as a whole, the one task covers them. */
+    void readRejections(List<Rejected> rejections) {
+        Set<String> wholeFiles = rejections.stream()
+                .filter(rejected -> rejected.reference().isEmpty())
+                .map(Rejected::fileId)
+                .collect(Collectors.toSet());
+        rejections.stream()
+                .filter(rejected -> rejected.reference().isEmpty() || !wholeFiles.contains(rejected.fileId()))
+                .forEach(this::take);
+    }
+
+    private void take(Rejected rejected) {
+        Optional<Line> line =
+                Optional.ofNullable(byReference.get(rejected.reference().toUpperCase(Locale.ROOT)));
+        Optional<Long> period = rejected.reference().isEmpty()
+                ? Optional.ofNullable(byFileId.get(rejected.fileId().toLowerCase(Locale.ROOT)))
+                : line.map(found -> found.id().period());
+        period.ifPresent(named::add);
+        if (period.isEmpty()) {
+            unrelated++;
+        } else if (line.map(Stream::of)
+                .orElseGet(() -> linesOf(period.get()))
+                .allMatch(one -> one.is(Settlement.REJECTED))) {
+            known++;
+        } else {
+            BankTask task = new BankTask(
+                    line.isPresent() ? BankTask.REJECTED : BankTask.FILE_REJECTED,
+                    upload,
+                    "",
+                    period,
+                    line.map(Line::id),
+                    new Booking("", ""),
+                    "",
+                    cut(rejected.reason()),
+                    /* isOpen= */ true);
+            String what = line.map(found -> references.reference(found.id())).orElse(references.fileId(period.get()));
+            tasks.putIfAbsent(town.kit().secret("bank rejection " + what + " " + task.code()), task);
+        }
+    }
+
+    private Stream<Line> linesOf(long period) {
+        return byReference.values().stream().filter(line -> line.id().period() == period);
+    }
+
+    private static String cut(String text) {
+        String clean = TypedText.clean(text);
+        return TypedText.clean(clean.substring(Math.max(0, clean.length() - MAX_TEXT)));
+    }
+}

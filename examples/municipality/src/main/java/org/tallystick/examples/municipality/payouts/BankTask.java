@@ -1,0 +1,71 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.bank.Reconciliation.Booking;
+import org.tallystick.application.bank.Reconciliation.Conclusion;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.model.Hash;
+
+/**
+ * The dossier of something in a bank's file that needs a person. Its id follows from the finding, so it is made once. It has no
+ * names or accounts, and the auditor reads it.
+ *
+ * @param matter a {@link Conclusion}, {@link #REJECTED} or {@link #FILE_REJECTED}
+ * @param upload the first file that gave it
+ * @param place in that file
+ * @param period of the rejected file, or of the payout
+ * @param amount as the bank states it; may be empty
+ * @param code the bank's reason, such as AC04; may be empty
+ */
+public record BankTask(
+        String matter,
+        Hash upload,
+        String place,
+        Optional<Long> period,
+        Optional<PayoutId> payout,
+        Booking booking,
+        String amount,
+        String code,
+        boolean isOpen) {
+    /** The matter of a transfer that the bank has refused. */
+    public static final String REJECTED = "REJECTED";
+
+    /** The matter of a whole file that the bank has refused. */
+    public static final String FILE_REJECTED = "FILE_REJECTED";
+
+    static final Index<BankTask> BY_OPEN =
+            Index.of(BankTask.class, "open", task -> task.isOpen() ? List.of(true) : List.of());
+
+    static final Kind<BankTask> KIND = Kind.of(BankTask.class).listed().with(BY_OPEN);
+
+    /** Whether money may be at stake. It is not in a file of another account, nor in one that lacks pages. */
+    public boolean needsTwo() {
+        return !is(Conclusion.OTHER_ACCOUNT) && !is(Conclusion.PAGES_MISSING);
+    }
+
+    boolean is(Conclusion conclusion) {
+        return matter.equals(conclusion.name());
+    }
+
+    /** Whether the bank has refused a second copy. That says that it has the first, and so is no reason to pay again. */
+    boolean isDuplicate() {
+        return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && code.matches("AM05|DU0\\d|DUPL");
+    }
+
+    /** What the file asks to be booked, if it is plain. */
+    Optional<Settlement> asksFor() {
+        if (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) {
+            return isDuplicate() ? Optional.empty() : Optional.of(Settlement.REJECTED);
+        }
+        boolean isReturn = is(Conclusion.RETURNED) || is(Conclusion.RETURN_WITHOUT_DEBIT);
+        return isReturn ? Optional.of(Settlement.RETURNED) : Optional.empty();
+    }
+
+    BankTask closed() {
+        return new BankTask(matter, upload, place, period, payout, booking, amount, code, /* isOpen= */ false);
+    }
+}

@@ -1,0 +1,130 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.BankDossiers.BankDecision;
+import org.tallystick.examples.municipality.payouts.BankOperations.TaskList;
+import org.tallystick.examples.municipality.payouts.BankOperations.TaskRow;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodRow;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Finds, files and closes tasks. Safe for use by several threads; methods block. */
+record BankTasks(Town town) {
+    /** How long after the closing of a period a statement should have shown its payouts. */
+    private static final Duration PATIENCE = Duration.ofDays(7);
+
+    private static final int MAX_LISTED = 200;
+
+    /** The oldest first. */
+    List<Version<BankTask>> open() {
+        return BankDossiers.all(town, BankTask.BY_OPEN, true).stream()
+                .filter(this::isOpen)
+                .toList();
+    }
+
+    /** A task; refuses the operation with {@code TaskClosed} unless it is open. */
+    Version<BankTask> requireOpen(Hash id) {
+        Version<BankTask> task = town.dossiers().get(id, BankTask.class);
+        Operation.require(isOpen(task), "TaskClosed");
+        return task;
+    }
+
+    /** The decision closes a task. Its last version only takes it out of the index, a moment later. */
+    private boolean isOpen(Version<BankTask> task) {
+        return task.value().isOpen() && !isDecided(task.id());
+    }
+
+    private boolean isDecided(Hash task) {
+        return town.dossiers().find(BankDecision.idOf(task), BankDecision.class).isPresent();
+    }
+
+    /** The shops and rights with an open task of some sort about one of their payouts. */
+    Set<AccountId> payeesInDoubt(Predicate<BankTask> sort) {
+        return open().stream()
+                .map(Version::value)
+                .filter(sort)
+                .flatMap(task -> task.payout().stream())
+                .map(payout -> payout.payee().account())
+                .collect(Collectors.toSet());
+    }
+
+    /** Files those that were never filed, and returns all that are open. */
+    List<Version<BankTask>> raise(Map<Hash, BankTask> tasks, Clerk clerk) {
+        List<Version<BankTask>> open = new ArrayList<>();
+        List<Edit<BankTask>> fresh = new ArrayList<>();
+        tasks.forEach((id, task) -> town.dossiers()
+                .find(id, BankTask.class)
+                .ifPresentOrElse(
+                        known -> Optional.of(known).filter(this::isOpen).ifPresent(open::add),
+                        () -> fresh.add(Edit.create(id, task))));
+        if (!fresh.isEmpty()) {
+            open.addAll(clerk.fileAll(fresh));
+        }
+        return open;
+    }
+
+    void dismiss(Hash id, Clerk clerk) {
+        Version<BankTask> task = requireOpen(id);
+        Operation.require(!task.value().needsTwo(), "NeedsTwo");
+        clerk.file(task.revise(task.value().closed()));
+    }
+
+    /** Takes the tasks that an order has decided out of the index. Harmless to repeat. */
+    void closeDecided(Content order, Clerk clerk) {
+        List<Edit<BankTask>> closed = tasksOf(order).stream()
+                .filter(this::isDecided)
+                .flatMap(id -> town.dossiers().find(id, BankTask.class).stream())
+                .filter(task -> task.value().isOpen())
+                .map(task -> task.revise(task.value().closed()))
+                .toList();
+        if (!closed.isEmpty()) {
+            clerk.fileAll(closed);
+        }
+    }
+
+    static List<Hash> tasksOf(Content order) {
+        return order.adoptions(BankDecision.class).stream()
+                .flatMap(adoption -> adoption.after().value().task().stream())
+                .toList();
+    }
+
+    /** All that needs a person, given the order that waits for each task that has one. */
+    TaskList list(Map<Hash, Hash> waiting) {
+        PayoutBook book = new PayoutBook(town);
+        Recipients recipients = new Recipients(town);
+        BankEvidence evidence = new BankEvidence(town);
+        List<Version<BankTask>> open = open();
+        List<TaskRow> rows = open.stream()
+                .limit(MAX_LISTED)
+                .map(task -> new TaskRow(
+                        task.id(),
+                        task.value(),
+                        task.value().needsTwo(),
+                        evidence.find(task.value().upload()),
+                        task.value().payout().flatMap(book::find).map(recipients::row),
+                        Optional.ofNullable(waiting.get(task.id()))))
+                .toList();
+        List<PeriodRow> overdue = book.unsettled().stream()
+                .map(line -> line.id().period())
+                .distinct()
+                .sorted()
+                .map(book::row)
+                .filter(period ->
+                        period.closed().plus(PATIENCE).isBefore(town.kit().now()))
+                .toList();
+        return new TaskList(rows, open.size() > MAX_LISTED, overdue);
+    }
+}

@@ -1,0 +1,111 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
+import org.tallystick.model.AccountId;
+
+/** Says what payees are owed, and why an amount is held. For one request. */
+final class OwedMoney {
+    static final String TABLE = "ledger_entitlement_balances";
+
+    private static final String SELECT = "select scheme_name, account from ledger_entitlement_balances where ";
+
+    /** A balance, with the version of the dossier that it was judged by. */
+    record Debt(Owed owed, Optional<Recipient> recipient) {}
+
+    private final Town town;
+    private final PayoutBook book;
+    private final Recipients recipients;
+    private final Set<AccountId> inDoubt;
+    private final long period;
+
+    OwedMoney(Town town) {
+        this.town = town;
+        this.book = new PayoutBook(town);
+        this.recipients = new Recipients(town);
+        this.inDoubt = new BankTasks(town).payeesInDoubt(task -> true);
+        this.period = book.openPeriod();
+    }
+
+    long period() {
+        return period;
+    }
+
+    /** The largest amount first. Two queries, so that each can use an index. */
+    List<Debt> all() {
+        return debts(Stream.concat(payees("owed > 0").stream(), payees("debt > 0").stream()));
+    }
+
+    List<Debt> of(List<AccountId> accounts) {
+        return debts(accounts.stream().flatMap(account -> payees("account = ?", account).stream()));
+    }
+
+    private List<Payee> payees(String where, Object... arguments) {
+        return town.kit()
+                .lists()
+                .select(
+                        SELECT + where,
+                        row -> new Payee(new Scheme(row.getString(1)), AccountId.fromHex(row.getString(2))),
+                        arguments);
+    }
+
+    private List<Debt> debts(Stream<Payee> payees) {
+        return payees.distinct()
+                .filter(payee -> payee.scheme().town().equals(town.id()))
+                .map(this::debtTo)
+                .filter(debt -> debt.owed().payable() > 0 || debt.owed().repayable() > 0)
+                .sorted(Comparator.comparingLong(debt -> -debt.owed().payable()))
+                .toList();
+    }
+
+    private Debt debtTo(Payee payee) {
+        Balance balance = town.kit().query(new BalanceOf(payee));
+        Optional<Recipient> recipient = recipients.present(payee.account());
+        Owed owed = new Owed(
+                payee,
+                recipients.title(payee.scheme()),
+                recipients.creditor(payee.account(), recipient),
+                balance.payable().units(),
+                balance.repayable().units(),
+                balance.payable().isZero() ? Optional.empty() : holdOf(payee, recipient));
+        return new Debt(owed, recipient);
+    }
+
+    /** {@link Hold#RETURNED} comes last, since it alone can be overruled. */
+    private Optional<Hold> holdOf(Payee payee, Optional<Recipient> recipient) {
+        PayoutId next = new PayoutId(period, payee);
+        if (town.kit().query(new ShopOf(town.id(), payee.account())).suspended()) {
+            return Optional.of(Hold.SUSPENDED);
+        } else if (town.kit()
+                .query(new RightOf(payee.account()))
+                .filter(Right::blocked)
+                .isPresent()) {
+            return Optional.of(Hold.BLOCKED);
+        } else if (recipient.filter(Recipient::canBePaid).isEmpty()) {
+            return Optional.of(Hold.NO_ACCOUNT);
+        } else if (inDoubt.contains(payee.account())) {
+            return Optional.of(Hold.IN_DOUBT);
+        } else if (book.find(next).isPresent()) {
+            return Optional.of(Hold.IN_PERIOD);
+        }
+        return book.before(next)
+                .filter(last -> last.is(Settlement.RETURNED)
+                        && recipient.orElseThrow().has(last.payout().bankAccount()))
+                .map(last -> Hold.RETURNED);
+    }
+}

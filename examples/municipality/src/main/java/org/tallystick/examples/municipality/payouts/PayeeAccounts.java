@@ -1,0 +1,109 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Request;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.payouts.OwedMoney.Debt;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnMoney;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayout;
+import org.tallystick.model.AccountId;
+
+/** Changes a family's account by an order, and shows shops and families their own account and payouts. */
+final class PayeeAccounts {
+    private static final int MAX_HOLDER = 70;
+    private static final int MAX_PAYOUTS = 100;
+
+    private final Town town;
+    private final OrderKind changing = Town.orderKind("change-family-account").notes(this::notes);
+
+    PayeeAccounts(Town town) {
+        this.town = town;
+    }
+
+    OrderKind kind() {
+        return changing;
+    }
+
+    Draft change(ChangeFamilyAccount wish, WriteRequest request) {
+        Iban.check(wish.iban()).ifPresent(defect -> {
+            throw Operation.refusal("Iban." + defect);
+        });
+        String iban = new Iban(wish.iban()).value();
+        String holder = TypedText.required(wish.holder(), MAX_HOLDER);
+        Version<Household> current = town.dossiers().get(wish.household(), Household.class);
+        Household family = current.value();
+        Optional<BankAccount> account = Optional.of(
+                family.account().map(old -> old.changedTo(holder, iban)).orElseGet(() -> BankAccount.of(holder, iban)));
+        Operation.require(!account.equals(family.account()), "NothingToDo");
+        Household next = new Household(
+                family.clientNumber(), family.address(), account, family.income(), family.parents(), family.members());
+        return request.prepare(changing, town.dossiers().adoption(request.draft(current.revise(next))));
+    }
+
+    private List<Note> notes(Content order) {
+        List<Note> notes = new ArrayList<>(List.of(Note.warning("payouts.familyAccount")));
+        for (Adoption<Household> adoption : order.adoptions(Household.class)) {
+            Recipient.of(adoption.after())
+                    .filter(new Recipients(town)::isShared)
+                    .ifPresent(family -> notes.add(Note.warning(
+                            "payouts.SHARED",
+                            "name",
+                            family.name(),
+                            "iban",
+                            family.creditor().iban())));
+        }
+        return notes;
+    }
+
+    OwnMoney own(Request request) {
+        Optional<Recipient> shop = town.shop(request.caller()).flatMap(Recipient::of);
+        if (shop.isPresent()) {
+            return moneyOf(shop.get(), List.of(request.caller()));
+        }
+        Addressee parent = town.holder(request);
+        return moneyOf(Recipient.of(parent.household()).orElseThrow(), parent.rights());
+    }
+
+    /** A member that has moved leaves its payouts behind: they went to the account of another family. */
+    private OwnMoney moneyOf(Recipient payee, List<AccountId> accounts) {
+        PayoutBook book = new PayoutBook(town);
+        Recipients recipients = new Recipients(town);
+        long open = book.openPeriod();
+        List<OwnPayout> payouts = accounts.stream()
+                .flatMap(account -> book.latestTo(account, MAX_PAYOUTS).stream())
+                .filter(line -> line.id().period() < open)
+                .sorted(Comparator.comparingLong(line -> -line.id().period()))
+                .limit(MAX_PAYOUTS)
+                .filter(line -> recipients
+                        .pinned(line)
+                        .filter(then ->
+                                then.dossier().id().equals(payee.dossier().id()))
+                        .isPresent())
+                .map(line -> new OwnPayout(
+                        recipients.row(line),
+                        book.closed(line.id().period()).closed().orElseThrow()))
+                .toList();
+        return new OwnMoney(
+                payee.creditor(),
+                recipients.changedLately(payee, town.kit().now()),
+                new OwedMoney(town).of(accounts).stream().map(Debt::owed).toList(),
+                payouts);
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.SignedBy;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.bank.PaymentFile;
+import org.tallystick.application.bank.PaymentFile.Credit;
+import org.tallystick.application.bank.PaymentFile.Debtor;
+import org.tallystick.application.bank.Reconciliation.Conclusion;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TownSettings;
+import org.tallystick.examples.municipality.payouts.BankDossiers.FileHandout;
+import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** Makes the payment file of a period, from the ledger and the accounts that were approved. */
+record PaymentFiles(Town town) {
+    /**
+     * Both versions have the same id, so a bank takes only one of them. A rejected file is never made again as it was: its amounts
+     * are owed again, and join a later period under new references.
+     */
+    Download download(DownloadPaymentFile wish, WriteRequest request) {
+        PayoutBook book = new PayoutBook(town);
+        long period = wish.period();
+        Instant closed = book.closed(period).closed().orElseThrow();
+        List<Line> lines = book.of(period);
+        Operation.require(lines.stream().allMatch(line -> line.is(Settlement.ORDERED)), "BankHasIt");
+        Set<AccountId> paidAfterAll = new BankTasks(town)
+                .payeesInDoubt(task -> task.is(Conclusion.DEBITED_THOUGH_CANCELLED)
+                        || (task.period().equals(Optional.of(period))
+                                && task.asksFor().isEmpty()));
+        Operation.require(
+                lines.stream()
+                        .noneMatch(
+                                line -> paidAfterAll.contains(line.id().payee().account())),
+                "PayeeInDoubt");
+
+        Recipients recipients = new Recipients(town);
+        PaymentFile file = new PaymentFile(
+                BankReferences.of(town).fileId(period),
+                closed,
+                PaymentFile.businessDayFrom(Town.day(closed).plusDays(1)),
+                debtorOf(town.settings()),
+                lines.stream().map(line -> creditOf(recipients.row(line))).toList());
+        Blob content = Blob.of(Bytes.wrap(file.toXml(wish.version())));
+        request.file(Edit.create(new FileHandout(
+                period, wish.version(), request.staff().orElseThrow().person())));
+        return new Download("pain.001-" + period + ".xml", content);
+    }
+
+    private static Credit creditOf(PayoutRow row) {
+        Creditor creditor = row.creditor();
+        Operation.require(!creditor.iban().isEmpty(), "AccountErased");
+        String text = row.title() + ", periode " + row.id().period();
+        return new Credit(row.reference(), creditor.holder(), new Iban(creditor.iban()), row.cents(), text);
+    }
+
+    /** The town's address is one line, such as "Markt 1, 9999 AA Kerfstede". Only banks outside the EEA get it. */
+    static Debtor debtorOf(TownSettings settings) {
+        Matcher parts = Pattern.compile("(.+?),? +(\\d{4} ?[A-Z]{2}) +(.+)").matcher(settings.address());
+        boolean isDutch = parts.matches();
+        return new Debtor(
+                settings.name(),
+                new Iban(settings.iban()),
+                settings.bic().orElse(""),
+                isDutch ? parts.group(1) : settings.address(),
+                isDutch ? parts.group(2) : "",
+                isDutch ? parts.group(3) : settings.name(),
+                settings.iban().substring(0, 2));
+    }
+
+    List<SignedBy> downloadsOf(long period) {
+        return BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
+                .map(handout -> BankDossiers.filer(town, handout.value().person(), handout))
+                .toList();
+    }
+}

@@ -1,0 +1,61 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
+import org.tallystick.model.Hash;
+
+/** A shop or a family as one version of its dossier has it. */
+record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankAccount> account) {
+    /** How long a change of account counts as recent. A draft is dated when it is filed, up to 14 days before it counts. */
+    static final Duration LATELY = Duration.ofDays(45);
+
+    /** Empty for a dossier of another kind. */
+    static Optional<Recipient> of(Version<?> dossier) {
+        if (dossier.value() instanceof Business shop) {
+            return Optional.of(new Recipient(dossier, /* isShop= */ true, shop.name(), Optional.of(shop.account())));
+        } else if (dossier.value() instanceof Household family) {
+            return Optional.of(new Recipient(dossier, /* isShop= */ false, family.name(), family.account()));
+        }
+        return Optional.empty();
+    }
+
+    /** When the account was last changed in the days up to a moment. The history has the newest version first. */
+    static Optional<Instant> changedLately(List<Recipient> history, Instant moment) {
+        return IntStream.range(1, history.size())
+                .filter(older -> !history.get(older)
+                        .commitment()
+                        .equals(history.get(older - 1).commitment()))
+                .mapToObj(older -> history.get(older - 1).dossier().at())
+                .filter(at -> !at.isAfter(moment) && at.isAfter(moment.minus(LATELY)))
+                .findFirst();
+    }
+
+    Optional<Hash> commitment() {
+        return account.map(BankAccount::commitment);
+    }
+
+    boolean has(Hash bankAccount) {
+        return commitment().equals(Optional.of(bankAccount));
+    }
+
+    boolean canBePaid() {
+        return account.filter(known -> Iban.check(known.iban()).isEmpty()).isPresent();
+    }
+
+    Creditor creditor() {
+        return new Creditor(
+                isShop,
+                name,
+                account.map(BankAccount::iban).orElse(""),
+                account.map(BankAccount::holder).orElse(""));
+    }
+}

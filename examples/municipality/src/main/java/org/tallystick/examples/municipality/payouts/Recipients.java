@@ -1,0 +1,146 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.DossierContract.WhileCurrent;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayOut;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offers;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Caution;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Finds who is behind a payee, and the account that was approved for a payout. For one request, as it remembers orders. */
+final class Recipients {
+    private final Town town;
+    private final PayoutBook book;
+    private final Map<Hash, Map<PayoutId, VersionId>> pinsOfOrders = new HashMap<>();
+
+    Recipients(Town town) {
+        this.town = town;
+        this.book = new PayoutBook(town);
+    }
+
+    /** Empty after an erasure, and for a family at the auditor's node. */
+    Optional<Recipient> present(AccountId account) {
+        if (isShop(account)) {
+            return town.shop(account).flatMap(Recipient::of);
+        }
+        return town.isOperator()
+                ? town.households().byRight(account).flatMap(found -> Recipient.of(found.household()))
+                : Optional.empty();
+    }
+
+    private boolean isShop(AccountId account) {
+        return town.kit().query(new RightOf(account)).isEmpty();
+    }
+
+    /** The version with the account that the payout names, whatever has changed since. */
+    Optional<Recipient> pinned(Line line) {
+        Hash bankAccount = line.payout().bankAccount();
+        return present(line.id().payee().account())
+                .filter(present -> present.has(bankAccount))
+                .or(() -> Optional.ofNullable(pinsOfOrders
+                                .computeIfAbsent(line.payout().order(), this::pinsOf)
+                                .get(line.id()))
+                        .flatMap(pin -> town.dossiers().version(pin.dossier().id(), pin.number(), Record.class))
+                        .flatMap(Recipient::of)
+                        .filter(then -> then.has(bankAccount)));
+    }
+
+    /** Each step that pays out begins with the version of the dossier on which it relies. */
+    private Map<PayoutId, VersionId> pinsOf(Hash order) {
+        Map<PayoutId, VersionId> pins = new HashMap<>();
+        town.kit().orders().find(order).ifPresent(content -> {
+            List<WhileCurrent> versions = content.calls(WhileCurrent.class);
+            List<PayOut> payouts = content.calls(PayOut.class);
+            for (int i = 0; i < Math.min(versions.size(), payouts.size()); i++) {
+                pins.put(payouts.get(i).payout(), versions.get(i).version());
+            }
+        });
+        return pins;
+    }
+
+    Creditor creditor(AccountId account, Optional<Recipient> recipient) {
+        return recipient.map(Recipient::creditor).orElseGet(() -> new Creditor(isShop(account), "", "", ""));
+    }
+
+    String title(Scheme scheme) {
+        return town.kit().query(new Offers.OfferOf(scheme)).map(Offer::title).orElse(scheme.name());
+    }
+
+    /** A payout without cautions. */
+    PayoutRow row(Line line) {
+        return row(line, pinned(line), List.of());
+    }
+
+    /** A payout with what had to be known of its account at a moment, and whether that has changed since. */
+    PayoutRow row(Line line, Instant moment) {
+        Optional<Recipient> pinned = pinned(line);
+        Optional<Line> last = book.before(line.id());
+        Hash bankAccount = line.payout().bankAccount();
+        List<Caution> cautions = new ArrayList<>();
+        if (last.filter(earlier -> !earlier.payout().bankAccount().equals(bankAccount))
+                        .isPresent()
+                || pinned.flatMap(recipient -> changedLately(recipient, moment)).isPresent()) {
+            cautions.add(Caution.CHANGED_LATELY);
+        }
+        if (present(line.id().payee().account())
+                .filter(now -> !now.has(bankAccount))
+                .isPresent()) {
+            cautions.add(Caution.CHANGED_SINCE);
+        }
+        if (pinned.filter(this::isShared).isPresent()) {
+            cautions.add(Caution.SHARED);
+        }
+        if (last.isEmpty()) {
+            cautions.add(Caution.FIRST);
+        }
+        return row(line, pinned, cautions);
+    }
+
+    private PayoutRow row(Line line, Optional<Recipient> pinned, List<Caution> cautions) {
+        Payee payee = line.id().payee();
+        return new PayoutRow(
+                line.id(),
+                title(payee.scheme()),
+                BankReferences.of(town).reference(line.id()),
+                creditor(payee.account(), pinned),
+                line.cents(),
+                line.payout().settlement(),
+                line.payout().order(),
+                cautions);
+    }
+
+    Optional<Instant> changedLately(Recipient recipient, Instant moment) {
+        List<Recipient> history = town.dossiers().history(recipient.dossier().id(), Record.class).stream()
+                .flatMap(version -> Recipient.of(version).stream())
+                .toList();
+        return Recipient.changedLately(history, moment);
+    }
+
+    boolean isShared(Recipient recipient) {
+        return recipient.account().stream()
+                .flatMap(account -> Stream.<Version<?>>concat(
+                        town.dossiers().lookup(Business.BY_IBAN, account.iban(), 0, 2).versions().stream(),
+                        town.dossiers().lookup(Household.BY_IBAN, account.iban(), 0, 2).versions().stream()))
+                .anyMatch(other -> !other.id().equals(recipient.dossier().id()));
+    }
+}
