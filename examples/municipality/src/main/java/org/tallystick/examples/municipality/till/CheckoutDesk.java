@@ -19,7 +19,6 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
-import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AnswerTill;
@@ -109,11 +108,7 @@ final class CheckoutDesk {
         Signed<Instruction> decline = wish.decline();
         Operation.require(decline.statement().deed() instanceof Decline, "NotAllowed");
         PaymentId id = new PaymentId(decline.signer(), decline.statement().number());
-        AccountId right = town.households()
-                .phoneCard(request.caller())
-                .map(Card::right)
-                .orElseThrow(() -> Operation.refusal("NotAllowed"));
-        Operation.require(voids.take(right, now()), "TooManyVoids");
+        Operation.require(voids.take(request.caller(), now()), "TooManyVoids");
         try {
             request.call(new Relay(decline));
         } catch (RevertedException e) {

@@ -32,6 +32,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Residents;
@@ -40,10 +41,12 @@ import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.PauseScheme;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
 import org.tallystick.examples.municipality.till.CheckoutOperations.EndCheckout;
 import org.tallystick.examples.municipality.till.CheckoutOperations.OpenCheckout;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanCards;
 import org.tallystick.examples.municipality.till.CheckoutOperations.ScanPhone;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
@@ -287,5 +290,27 @@ class PayingIT {
                 .singleElement()
                 .satisfies(list -> assertThat(list.cards())
                         .contains(phone.client().account().hash().toHex().substring(0, 20)));
+    }
+
+    @Test
+    void theTillIsToldWhyNot() {
+        Scheme winter = SchemeDesk.create(town, SchemeDesk.budget("Winter"));
+        Till till = till(Trade.SPORT, winter);
+        Resident resident = Residents.household(town, winter);
+        PayingPhone phone = new PayingPhone(town, Residents.activate(town, resident, winter));
+        ThrowingCallable sale = () -> till.pay(phone, winter, cents(2));
+
+        refused("NotEnoughLeft", () -> till.pay(phone, winter, cents(30_001)));
+        refused("TooSmall", () -> till.pay(phone, winter, cents(1)));
+        refused(
+                "NoRight",
+                () -> till.client().call(new ScanCards(List.of(till.client().account()))));
+        Desk.block(town, resident.id());
+        refused("Blocked", sale);
+        assertThat(till.client().call(new WorkingCards()).get(0).cards()).isEmpty();
+        town.officer(0).call(new PauseScheme(winter));
+        refused("WrongState", sale);
+        Shopkeepers.suspend(town, till.client().account());
+        refused("Suspended", sale);
     }
 }

@@ -1,8 +1,10 @@
 // A parent's phone.
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
+import { installForOfflineUse } from '../kit/kit.js';
 import { questionsCard } from '../requests/questions.js';
 import { drawPlaces } from '../shops/places.js';
+import { holder as paying } from '../till/holder-screens.js';
 import { drawActivation, forgetCode, rememberCode } from './activation.js';
 import { drawCosts } from './costs.js';
 import { drawCredit } from './credit.js';
@@ -48,4 +50,9 @@ export const screens = {
   spent: { tab: t('spent.tab'), title: t('spent.title'), draw: drawSpent },
   help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
   costs: { under: '', title: t('costs.title'), draw: drawCosts },
+  ...paying,
 };
+
+installForOfflineUse().catch(() => {
+  // Without the copies, only a page that is open can make an offline code.
+});

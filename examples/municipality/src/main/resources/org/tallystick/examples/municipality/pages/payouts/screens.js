@@ -3,3 +3,6 @@
 
 /** @type {Record<string, Screen>} */
 export const office = {};
+
+/** @type {Record<string, Screen>} */
+export const till = {};

@@ -11,6 +11,7 @@ import { office as payouts } from '../payouts/screens.js';
 import { office as requests } from '../requests/screens.js';
 import { office as schemes } from '../schemes/screens.js';
 import { office as shops } from '../shops/screens.js';
+import { office as till } from '../till/screens.js';
 import './order-texts.js';
 
 export * from '../kit/staff.js';
@@ -28,6 +29,7 @@ export const screens = {
   ...requests,
   ...shops,
   ...paper,
+  ...till,
   ...payouts,
   ...figures,
   ...oversightScreens,

@@ -11,6 +11,7 @@ export default {
   'pay.confirm': 'Yes, pay',
   'pay.decline': 'No',
   'pay.tooLittle': 'You have {left} left. You can pay a part here, and the rest yourself.',
+  'pay.nothingLeft': 'This credit is used up. Press No, and pay in another way.',
   'pay.payPart': 'Pay this part',
   'pay.confirmed': 'You said yes. Wait until it says here that you have paid.',
   'pay.takeBack': 'Do not pay after all',
@@ -23,7 +24,8 @@ export default {
   'pay.back': 'Back',
 
   'offline.title': 'Pay without internet',
-  'offline.warning': 'This code is like cash: a shop that scans it can take up to your amount without asking. Enter the exact price.',
+  'offline.warning':
+    'This code is like cash: a shop that scans it can take up to your amount without asking. Enter the exact price.',
   'offline.cap.MONEY': 'At most this many euros',
   'offline.cap.USES': 'At most this many visits',
   'offline.make': 'Make the code',
@@ -40,7 +42,9 @@ export default {
   'scan.enterCode': 'Or enter the code',
   'scan.enterCodeHint': 'The 8 digits on the phone, or the code on a card or coupon',
   'scan.continue': 'Continue',
-  'scan.offlineTerms': 'Without connection: coupons and offline codes, up to {sale:money} a sale and {total:money} in all, ' + 'at your own risk.',
+  'scan.offlineTerms':
+    'Without connection: coupons and offline codes, up to {sale:money} a sale and {total:money} in all, ' +
+    'at your own risk.',
 
   'charge.tooMuch': 'At most {most} is possible. The customer can pay the rest in another way.',
   'charge.atMost': 'At most',
@@ -52,7 +56,8 @@ export default {
   'charge.sentLater': 'The till sends this when the connection is back.',
   'charge.paid': 'Paid: {sale}',
   'charge.rest': 'The customer must still pay {rest} in another way.',
-  'charge.noAnswer': 'No answer yet; the till keeps trying. Do not charge again. It is paid once it stands under Sales.',
+  'charge.noAnswer':
+    'No answer yet; the till keeps trying. Do not charge again. It is paid once it stands under Sales.',
   'charge.confirmOnPhone': 'Ask the customer to confirm on the phone.',
 
   'unbooked.title': 'Not booked yet',
@@ -88,8 +93,11 @@ export default {
   'sale.worth': 'Worth',
   'sale.chamber': 'Chamber of commerce {number}',
   'sale.refunded': 'Refunded',
-  'sale.uncovered': 'The customer still waits for {amount:money}. The shop was paid already, so it comes out of the ' + 'shop’s next sales.',
-  'sale.held': 'The customer paid twice within seconds, so the town checks this. Was it double? Then cancel it on the receipt.',
+  'sale.uncovered':
+    'The customer still waits for {amount:money}. The shop was paid already, so it comes out of the ' +
+    'shop’s next sales.',
+  'sale.held':
+    'The customer paid twice within seconds, so the town checks this. Was it double? Then cancel it on the receipt.',
   'sale.cancel': 'Cancel the payment',
   'sale.cancelled': 'Cancelled. The customer has it back as credit.',
   'sale.refund': 'Refund',
@@ -115,7 +123,8 @@ export default {
   'totals.until': 'Last day',
   'totals.show': 'Show',
   'totals.export': 'Download as CSV',
-  'totals.exportHint': 'The file has every sale, refund and payout by the day of its booking, and what the town owes you after each.',
+  'totals.exportHint':
+    'The file has every sale, refund and payout by the day of its booking, and what the town owes you after each.',
   'totals.kind': 'Kind',
   'totals.owed': 'Owed by the town',
   'totals.opening': 'Opening balance',
@@ -128,7 +137,8 @@ export default {
 
   'held.tab': 'Checks',
   'held.title': 'Payments to check',
-  'held.intro': 'These came within 15 seconds of another payment from the same credit. If one looks double, call the shop.',
+  'held.intro':
+    'These came within 15 seconds of another payment from the same credit. If one looks double, call the shop.',
   'held.none': 'No payment waits.',
   'held.payment': 'Payment',
   'held.previous': 'Just before',
@@ -143,9 +153,11 @@ export default {
   'refusal.WrongState': 'This scheme is stopped or has ended. The customer must pay in another way.',
   'refusal.OutsideTerm': 'The scheme does not run on this day. The customer must pay in another way.',
   'refusal.Blocked': 'The town has blocked this credit. The customer can call the town.',
-  'refusal.CardUnusable': 'This coupon has been used, or this phone or card is blocked. The customer can call the town.',
+  'refusal.CardUnusable':
+    'This coupon has been used, or this phone or card is blocked. The customer can call the town.',
   'refusal.AlreadyBooked': 'This code has been used. Ask for a new code or another coupon.',
-  'refusal.StatementRejected': 'This code has been used, cancelled or has expired. Ask for a new code or another coupon.',
+  'refusal.StatementRejected':
+    'This code has been used, cancelled or has expired. Ask for a new code or another coupon.',
   'refusal.WrongPass': 'This code does not fit this sale. Check the clocks of till and phone, and ask for a new code.',
   'refusal.OtherAmount': 'The customer has not agreed to this amount. Ask for a new code.',
   'refusal.NotEnoughLeft': 'Not that much is left. The customer can pay a part in another way.',
@@ -171,10 +183,12 @@ export default {
   'reason.NothingToPayWith': 'There is no credit left for shops. Go back to see your credit.',
   'reason.NotACodeForPaying': 'We do not know this code. Look for a typing error.',
   'reason.OldOfflineCode': 'This code is too old, or a clock is wrong. Ask the customer to make a new one.',
-  'reason.NeedsConnection': 'The till has no connection. Ask for a coupon, or for the code under “No internet?” on the phone.',
+  'reason.NeedsConnection':
+    'The till has no connection. Ask for a coupon, or for the code under “No internet?” on the phone.',
   'reason.NotOnOfflineList': 'Without connection the till does not know this code. Restore the connection first.',
   'reason.OfflineLimit': 'The till has reached its limit for working without connection. Restore the connection first.',
-  'reason.SaleStillWaits': 'This phone or coupon has been used here, and that sale still waits. Restore the connection first.',
+  'reason.SaleStillWaits':
+    'This phone or coupon has been used here, and that sale still waits. Restore the connection first.',
   'reason.BadDays': 'Choose a last day after the first, at most a year later.',
   'reason.NoLongerHeld': 'This payment has been decided already. Load the page again.',
 };

@@ -11,11 +11,13 @@ export default {
   'pay.confirm': 'Ja, betaal',
   'pay.decline': 'Nee',
   'pay.tooLittle': 'U hebt nog {left}. U kunt hier een deel betalen, en de rest zelf.',
+  'pay.nothingLeft': 'Dit tegoed is op. Druk op Nee en betaal op een andere manier.',
   'pay.payPart': 'Betaal dit deel',
   'pay.confirmed': 'U hebt ja gezegd. Wacht tot hier staat dat u hebt betaald.',
   'pay.takeBack': 'Toch niet betalen',
   'pay.paid': 'Betaald: {amount} aan {shop}.',
-  'pay.held': 'U betaalde twee keer vlak na elkaar. De gemeente controleert de {amount} aan {shop}. Betaal niet opnieuw.',
+  'pay.held':
+    'U betaalde twee keer vlak na elkaar. De gemeente controleert de {amount} aan {shop}. Betaal niet opnieuw.',
   'pay.notPaid': 'Er is niets betaald. Hier is een nieuwe code.',
   'pay.lookFirst': 'Wij weten niet of u hebt betaald. Kijk bij uw uitgaven voordat u opnieuw betaalt.',
   'pay.unreachable': 'Er is geen verbinding. Wij blijven het proberen. U kunt ook zonder internet betalen.',
@@ -23,7 +25,9 @@ export default {
   'pay.back': 'Terug',
 
   'offline.title': 'Betalen zonder internet',
-  'offline.warning': 'Deze code is als contant geld: wie hem scant, kan tot uw bedrag afschrijven zonder te vragen. Vul ' + 'precies de prijs in.',
+  'offline.warning':
+    'Deze code is als contant geld: wie hem scant, kan tot uw bedrag afschrijven zonder te vragen. Vul ' +
+    'precies de prijs in.',
   'offline.cap.MONEY': 'Hooguit dit bedrag in euro’s',
   'offline.cap.USES': 'Hooguit dit aantal keer',
   'offline.make': 'Maak de code',
@@ -40,7 +44,9 @@ export default {
   'scan.enterCode': 'Of vul de code in',
   'scan.enterCodeHint': 'De 8 cijfers op de telefoon, of de code op een pas of bon',
   'scan.continue': 'Verder',
-  'scan.offlineTerms': 'Zonder verbinding: bonnen en offline-codes, tot {sale:money} per verkoop en {total:money} in ' + 'totaal, op eigen risico.',
+  'scan.offlineTerms':
+    'Zonder verbinding: bonnen en offline-codes, tot {sale:money} per verkoop en {total:money} in ' +
+    'totaal, op eigen risico.',
 
   'charge.tooMuch': 'Hooguit {most} kan. De klant kan de rest zelf bijbetalen.',
   'charge.atMost': 'Hooguit',
@@ -52,7 +58,9 @@ export default {
   'charge.sentLater': 'De kassa verstuurt dit als er weer verbinding is.',
   'charge.paid': 'Betaald: {sale}',
   'charge.rest': 'De klant moet nog {rest} zelf bijbetalen.',
-  'charge.noAnswer': 'Nog geen antwoord; de kassa blijft het proberen. Reken niet opnieuw af. Het is betaald zodra het ' + 'bij Verkopen staat.',
+  'charge.noAnswer':
+    'Nog geen antwoord; de kassa blijft het proberen. Reken niet opnieuw af. Het is betaald zodra het ' +
+    'bij Verkopen staat.',
   'charge.confirmOnPhone': 'Vraag de klant om op de telefoon te bevestigen.',
 
   'unbooked.title': 'Nog niet geboekt',
@@ -88,8 +96,12 @@ export default {
   'sale.worth': 'Waarde',
   'sale.chamber': 'KvK {number}',
   'sale.refunded': 'Teruggegeven',
-  'sale.uncovered': 'De klant wacht nog op {amount:money}. De winkel is al uitbetaald, dus het komt uit de volgende ' + 'verkopen van de winkel.',
-  'sale.held': 'De klant betaalde twee keer vlak na elkaar, dus de gemeente controleert dit. Dubbel? Annuleer het ' + 'bij de kassabon.',
+  'sale.uncovered':
+    'De klant wacht nog op {amount:money}. De winkel is al uitbetaald, dus het komt uit de volgende ' +
+    'verkopen van de winkel.',
+  'sale.held':
+    'De klant betaalde twee keer vlak na elkaar, dus de gemeente controleert dit. Dubbel? Annuleer het ' +
+    'bij de kassabon.',
   'sale.cancel': 'Annuleer de betaling',
   'sale.cancelled': 'Geannuleerd. De klant heeft het terug als tegoed.',
   'sale.refund': 'Teruggeven',
@@ -115,7 +127,8 @@ export default {
   'totals.until': 'Laatste dag',
   'totals.show': 'Toon',
   'totals.export': 'Download als CSV',
-  'totals.exportHint': 'Het bestand heeft elke verkoop, teruggave en uitbetaling op de dag van boeking, en wat u daarna nog tegoed hebt.',
+  'totals.exportHint':
+    'Het bestand heeft elke verkoop, teruggave en uitbetaling op de dag van boeking, en wat u daarna nog tegoed hebt.',
   'totals.kind': 'Soort',
   'totals.owed': 'Tegoed bij de gemeente',
   'totals.opening': 'Beginsaldo',
@@ -128,7 +141,8 @@ export default {
 
   'held.tab': 'Controle',
   'held.title': 'Betalingen om te controleren',
-  'held.intro': 'Deze kwamen binnen 15 seconden na een andere betaling uit hetzelfde tegoed. Lijkt er een dubbel? Bel de winkel.',
+  'held.intro':
+    'Deze kwamen binnen 15 seconden na een andere betaling uit hetzelfde tegoed. Lijkt er een dubbel? Bel de winkel.',
   'held.none': 'Er wacht geen betaling.',
   'held.payment': 'Betaling',
   'held.previous': 'Vlak daarvoor',
@@ -143,16 +157,21 @@ export default {
   'refusal.WrongState': 'Deze regeling is stilgezet of afgelopen. De klant moet op een andere manier betalen.',
   'refusal.OutsideTerm': 'De regeling geldt niet op deze dag. De klant moet op een andere manier betalen.',
   'refusal.Blocked': 'De gemeente heeft dit tegoed geblokkeerd. De klant kan de gemeente bellen.',
-  'refusal.CardUnusable': 'Deze bon is al gebruikt, of deze telefoon of pas is geblokkeerd. De klant kan de gemeente bellen.',
+  'refusal.CardUnusable':
+    'Deze bon is al gebruikt, of deze telefoon of pas is geblokkeerd. De klant kan de gemeente bellen.',
   'refusal.AlreadyBooked': 'Deze code is al gebruikt. Vraag om een nieuwe code of een andere bon.',
-  'refusal.StatementRejected': 'Deze code is al gebruikt, ingetrokken of verlopen. Vraag om een nieuwe code of een andere bon.',
-  'refusal.WrongPass': 'Deze code past niet bij deze verkoop. Controleer de klok van kassa en telefoon, en vraag om een nieuwe code.',
+  'refusal.StatementRejected':
+    'Deze code is al gebruikt, ingetrokken of verlopen. Vraag om een nieuwe code of een andere bon.',
+  'refusal.WrongPass':
+    'Deze code past niet bij deze verkoop. Controleer de klok van kassa en telefoon, en vraag om een nieuwe code.',
   'refusal.OtherAmount': 'De klant heeft dit bedrag niet goedgekeurd. Vraag om een nieuwe code.',
   'refusal.NotEnoughLeft': 'Zoveel is er niet meer over. De klant kan een deel zelf bijbetalen.',
   'refusal.DailyLimit': 'Zoveel kan vandaag niet met deze pas. De klant kan een deel zelf bijbetalen.',
   'refusal.TooSmall': 'Het bedrag is te klein. Vul een hoger bedrag in.',
-  'refusal.TooLate': 'Deze verkoop is te lang geleden, of de klok van de kassa staat verkeerd. Meld het aan de gemeente.',
-  'refusal.TooSoon': 'De klant heeft net al betaald. Is dit echt een nieuwe verkoop? Wacht 15 seconden en scan opnieuw.',
+  'refusal.TooLate':
+    'Deze verkoop is te lang geleden, of de klok van de kassa staat verkeerd. Meld het aan de gemeente.',
+  'refusal.TooSoon':
+    'De klant heeft net al betaald. Is dit echt een nieuwe verkoop? Wacht 15 seconden en scan opnieuw.',
   'refusal.LimitReached': 'Dat is meer dan één persoon hiervan mag hebben. Reken minder af.',
   'refusal.SoldOut': 'Het geld van de regeling hiervoor is op. De klant moet op een andere manier betalen.',
   'refusal.WrongMeasure': 'Deze code past niet bij de regeling. Vraag om een nieuwe code.',
@@ -163,7 +182,8 @@ export default {
 
   'reason.NotShowing': 'Geen telefoon toont nu deze code. Vraag de klant om de code bij Betalen.',
   'reason.TooManyWrongDigits': 'Er zijn te vaak verkeerde cijfers getypt. Scan het komende uur de QR-code.',
-  'reason.HolderDeclined': 'De klant heeft niet bevestigd. Er is niets betaald. Scan voor een ander bedrag de nieuwe code.',
+  'reason.HolderDeclined':
+    'De klant heeft niet bevestigd. Er is niets betaald. Scan voor een ander bedrag de nieuwe code.',
   'reason.QuestionGone': 'De winkel vraagt dit niet meer. Laat uw code opnieuw zien.',
   'reason.NotThePassAskedFor': 'Dit antwoord past niet bij de vraag van de winkel. Laad de pagina opnieuw.',
   'reason.TooManyVoids': 'U hebt vandaag heel veel codes ingetrokken. Probeer het morgen opnieuw, of bel ons.',
@@ -171,10 +191,12 @@ export default {
   'reason.NothingToPayWith': 'Er is geen tegoed meer voor winkels. Ga terug om uw tegoed te bekijken.',
   'reason.NotACodeForPaying': 'Deze code kennen wij niet. Kijk of er een typfout in zit.',
   'reason.OldOfflineCode': 'Deze code is te oud, of een klok staat verkeerd. Vraag de klant een nieuwe te maken.',
-  'reason.NeedsConnection': 'De kassa heeft geen verbinding. Vraag om een bon, of om de code bij “Geen internet?” op de telefoon.',
+  'reason.NeedsConnection':
+    'De kassa heeft geen verbinding. Vraag om een bon, of om de code bij “Geen internet?” op de telefoon.',
   'reason.NotOnOfflineList': 'Zonder verbinding kent de kassa deze code niet. Herstel eerst de verbinding.',
   'reason.OfflineLimit': 'De kassa zit aan de grens voor werken zonder verbinding. Herstel eerst de verbinding.',
-  'reason.SaleStillWaits': 'Deze telefoon of bon is hier al gebruikt, en die verkoop wacht nog. Herstel eerst de verbinding.',
+  'reason.SaleStillWaits':
+    'Deze telefoon of bon is hier al gebruikt, en die verkoop wacht nog. Herstel eerst de verbinding.',
   'reason.BadDays': 'Kies een laatste dag na de eerste, hooguit een jaar later.',
   'reason.NoLongerHeld': 'Over deze betaling is al beslist. Laad de pagina opnieuw.',
 };

@@ -1,0 +1,108 @@
+// The part of the till's screen that charges an amount in one scheme.
+/** @import { Child } from '../../parts.js' */
+/** @import { Quantity } from '../common/town.js' */
+/** @import { PaymentOption } from './lookup.js' */
+/** @import { Sale } from './outbox.js' */
+import { quantityText } from '../common/words.js';
+import { card, el, fill, form, inputField, linkButton, note, output, row, spread } from '../kit/kit.js';
+import { amountField, parseAmount } from './amounts.js';
+import { outbox, saveSale, sendSale } from './booking.js';
+import { endCheckout, obtainConsent } from './consent.js';
+import { atTill, explainAtTill } from './refusals.js';
+import { pathOfSale } from './sale.js';
+import { t } from './texts.js';
+
+/**
+ * Asks for the amount. It shows a most only where a coupon, an offline code or the till itself sets one.
+ * @param {PaymentOption} option
+ * @param {object} settings
+ * @param {boolean} settings.autofocus whether the amount gets the keyboard's focus
+ * @param {(outcome: Child) => void} settings.onEnd called when the code has served, whether or not it has paid
+ * @returns {HTMLElement}
+ */
+export function chargeCard(option, { autofocus, onEnd }) {
+  const { measure } = option;
+  const limits = [option.value?.units, option.pass?.statement.amount.units, option.offlineUnits];
+  const most = { measure, units: Math.min(...limits.map((units) => units ?? Infinity)) };
+  const hint = output();
+
+  /** @param {Record<string, string>} values */
+  async function charge(values) {
+    const amount = parseAmount(measure, values.amount);
+    if (amount.units > most.units) {
+      return note('bad', t('charge.tooMuch', { most: quantityText(most) }));
+    }
+    if (!option.phoneCode) {
+      return onEnd(await sell(option, amount, values.pin));
+    }
+    fill(hint, note('warn', t('charge.confirmOnPhone')));
+    const outcome = await sell(option, amount).catch((error) => {
+      endCheckout(option);
+      return hint.isConnected && explainAtTill(error);
+    });
+    return outcome && onEnd(outcome);
+  }
+
+  const title = el('h2', option.title);
+  const fields = [amountField(measure, { autofocus }), option.pinCard && pinField()];
+  return card(
+    null,
+    most.units === Infinity ? title : spread(title, mostFigure(most)),
+    option.offlineUnits !== undefined && note('warn', t(option.coupon ? 'charge.offlineCoupon' : 'charge.offline')),
+    form(fields, { label: t('charge.charge'), run: atTill(charge) }),
+    hint,
+  );
+}
+
+/** @param {Quantity} most */
+function mostFigure(most) {
+  return el('div', el('small', t('charge.atMost')), el('span.figure', quantityText(most)));
+}
+
+function pinField() {
+  return inputField(t('charge.pin'), 'pin', { type: 'password', inputmode: 'numeric', pattern: '\\d{4,6}' });
+}
+
+/**
+ * @param {PaymentOption} option
+ * @param {Quantity} asked
+ * @param {string} [pin]
+ * @returns {Promise<Child>} what has become of the sale
+ */
+async function sell(option, asked, pin) {
+  const consent = await obtainConsent(option, asked, pin);
+  const { mode, amount: signed } = consent.pass.statement;
+  const amount = mode === 'EXACT' ? signed : asked;
+  const rest = { measure: asked.measure, units: asked.units - amount.units };
+  const outcome = await book(saveSale(consent, amount, option), option);
+  return [outcome, rest.units > 0 && note('warn', el('b', t('charge.rest', { rest: quantityText(rest) })))];
+}
+
+/**
+ * Sends a saved sale if there is a connection, and says what became of it.
+ * @param {Sale} sale
+ * @param {PaymentOption} option
+ * @returns {Promise<HTMLElement>}
+ * @throws the ledger's refusal; the sale is then dropped, since the customer is still there to pay in another way
+ */
+async function book(sale, option) {
+  const amount = quantityText(sale.call.amount);
+  const saved = el('h2', t('charge.saved', { amount }));
+  if (option.offlineUnits !== undefined) {
+    return note('warn', saved, t('charge.sentLater'));
+  }
+  const outcome = await sendSale(sale);
+  if (outcome.status === 'unknown') {
+    return note('warn', saved, t('charge.noAnswer'));
+  }
+  if (outcome.status === 'refused') {
+    outbox().remove(sale);
+    throw outcome.problem;
+  }
+  endCheckout(option);
+  const { signer, statement } = sale.call.pass;
+  const receipt = row(linkButton(pathOfSale({ source: signer, number: statement.number }), t('sale.receipt')));
+  return outcome.booking === 'PAID'
+    ? note('good', el('h2', t('charge.paid', { sale: amount })), receipt)
+    : note('warn', el('h2', `${t(`booking.${outcome.booking}`)}: ${amount}`), t('sale.held'), receipt);
+}

@@ -1,0 +1,76 @@
+// The ledger books a sale only with a pass that the holder's key has signed. These are the ways to get one.
+/** @import { Key } from '../../tallystick.js' */
+/** @import { Quantity } from '../common/town.js' */
+/** @import { PaymentOption } from './lookup.js' */
+/** @import { Pay, SignedPass } from './types.js' */
+import { DAY, MINUTE, SECOND, isUnreachable, ownAccount, pause, read, refuse, write } from '../kit/kit.js';
+import { consentOfPinCard } from './paper-keys.js';
+import { signPass } from './passes.js';
+
+const TIME_TO_CONFIRM = 2 * MINUTE;
+
+/** All passes of a coupon have this number, so a till that enters one twice is told when it was paid. */
+const COUPON_NUMBER = 0;
+
+/** Longer than the ledger lets a shop enter a sale. */
+const COUPON_PASS_LIFETIME = 400 * DAY;
+
+/**
+ * The holder's consent. On a phone the holder may agree to less, and then pays the rest in another way.
+ * @param {PaymentOption} option
+ * @param {Quantity} amount
+ * @param {string | undefined} pin as the customer typed it, for a card
+ * @returns {Promise<Pick<Pay, 'pass' | 'pin'>>}
+ * @throws HolderDeclined, or a refusal of the server
+ */
+export async function obtainConsent(option, amount, pin) {
+  if (option.pass) {
+    return { pass: option.pass };
+  }
+  if (option.coupon) {
+    return { pass: await signWithCoupon(option.coupon, amount) };
+  }
+  if (option.pinCard) {
+    return consentOfPinCard(option.pinCard, amount, pin ?? '');
+  }
+  await write('AskHolder', { code: option.phoneCode, scheme: option.scheme, amount });
+  return { pass: await awaitHolder(option.phoneCode) };
+}
+
+/**
+ * @param {Key} coupon
+ * @param {Quantity} amount
+ * @returns {Promise<SignedPass>}
+ */
+export function signWithCoupon(coupon, amount) {
+  const validUntil = new Date(Date.now() + COUPON_PASS_LIFETIME).toISOString();
+  return signPass(coupon, { mode: 'UP_TO', submitter: ownAccount(), amount, number: COUPON_NUMBER, validUntil });
+}
+
+/**
+ * @param {string | undefined} code
+ * @returns {Promise<SignedPass>}
+ */
+async function awaitHolder(code) {
+  const deadline = Date.now() + TIME_TO_CONFIRM;
+  while (Date.now() < deadline) {
+    const view = await read('AwaitHolder', { code }).catch((error) =>
+      isUnreachable(error) ? pause(SECOND) : Promise.reject(error),
+    );
+    if (view && view.stage !== 'ASKED') {
+      return view.stage === 'AGREED' ? view.pass : refuse('HolderDeclined');
+    }
+  }
+  return refuse('HolderDeclined');
+}
+
+/**
+ * Takes the question off the customer's phone, which then shows what the ledger has. Without this the phone finds out
+ * a little later, so a failure does not matter.
+ * @param {PaymentOption} option
+ */
+export function endCheckout({ phoneCode }) {
+  if (phoneCode) {
+    write('EndCheckout', { code: phoneCode }).catch(() => undefined);
+  }
+}

@@ -1,0 +1,60 @@
+// The text of a phone's offline code: one signed pass for at most an amount, at any shop that takes part.
+//
+//   TS2.NUMBER.VALID_UNTIL.MEASURE.UNITS.PROOF
+//
+// VALID_UNTIL is in Unix seconds. PROOF is the Ed25519 public key followed by its signature, in Base64.
+/** @import { SignedPass } from './types.js' */
+import { accountOf, fromHex, toHex } from '../../tallystick.js';
+import { DAY, MINUTE, SECOND, ensure, fromBase64, toBase64 } from '../kit/kit.js';
+
+/** How long such a pass is valid, and so how long a till without connection has to send the sale. */
+export const OFFLINE_PASS_LIFETIME = 3 * DAY;
+
+/** How far the moment of signing may be from the till's clock. An older code is a photo of a screen. */
+export const OFFLINE_CODE_FRESHNESS = 10 * MINUTE;
+
+const PUBLIC_KEY_BYTES = 32;
+const TEXT = /^TS2\.(\d{1,15})\.(\d{1,11})\.(MONEY|USES)\.(\d{1,9})\.([A-Za-z\d+/]{128})$/;
+
+/**
+ * @param {SignedPass} pass with one signature, and an end in whole seconds
+ * @returns {string}
+ */
+export function formatOfflinePass({ statement, signatures }) {
+  const { number, validUntil, amount } = statement;
+  const [, publicKey, signature] = signatures[0].split(':');
+  const proof = toBase64(fromHex(publicKey + signature));
+  return ['TS2', number, Date.parse(validUntil) / SECOND, amount.measure, amount.units, proof].join('.');
+}
+
+/**
+ * The pass in an offline code. Its signature is not checked here.
+ * @param {string} text
+ * @param {string} chainId the ledger of the till
+ * @param {number} now the till's clock, in Unix milliseconds
+ * @returns {Promise<SignedPass | undefined>} undefined if the text has another form
+ * @throws OldOfflineCode if it was not signed about now
+ */
+export async function parseOfflinePass(text, chainId, now) {
+  const [, number, end, measure, units, proof] = TEXT.exec(text) ?? [];
+  if (!proof) {
+    return undefined;
+  }
+  const validUntil = Number(end) * SECOND;
+  ensure(Math.abs(validUntil - OFFLINE_PASS_LIFETIME - now) < OFFLINE_CODE_FRESHNESS, 'OldOfflineCode');
+  const bytes = fromBase64(proof);
+  const key = `ed25519:${toHex(bytes.subarray(0, PUBLIC_KEY_BYTES))}`;
+  return {
+    ledger: chainId,
+    contract: 'entitlement',
+    statement: {
+      mode: 'UP_TO',
+      product: { name: '' },
+      amount: { measure: measure === 'USES' ? 'USES' : 'MONEY', units: Number(units) },
+      number: Number(number),
+      validUntil: new Date(validUntil).toISOString(),
+    },
+    signer: await accountOf(key),
+    signatures: [`${key}:${toHex(bytes.subarray(PUBLIC_KEY_BYTES))}`],
+  };
+}

@@ -1,0 +1,91 @@
+// Without connection a till cannot ask the ledger. It accepts small amounts from the cards that worked a short while
+// ago, so that the most it can lose is known.
+/** @import { Sale } from './outbox.js' */
+/** @import { CardList, SignedPass, UsableCard } from './types.js' */
+import { MINUTE, ensure, refuse, sum } from '../kit/kit.js';
+
+/** The most that one sale without connection can be worth. */
+export const MAX_OFFLINE_SALE_CENTS = 2_500;
+
+/** The most that all sales in the outbox can be worth, for a further sale without connection. */
+export const MAX_OFFLINE_TOTAL_CENTS = 25_000;
+
+const RENEW_LISTS_AFTER = 5 * MINUTE;
+const DISTRUST_LISTS_AFTER = 45 * MINUTE;
+
+/** A list names a card by this many hexadecimal digits of its account. */
+const CARD_ID_DIGITS = 20;
+
+/**
+ * @typedef {object} Surroundings
+ * @property {() => Promise<CardList[]>} fetchLists
+ * @property {(pass: SignedPass) => Promise<boolean>} verifyPass
+ * @property {() => number} now in Unix milliseconds
+ */
+
+/** Keeps the lists of working cards of one shop, and judges a scan by them. */
+export class OfflineScanner {
+  #storage;
+  #place;
+  #surroundings;
+
+  /**
+   * @param {Storage} storage
+   * @param {string} place the key of the lists in the storage
+   * @param {Surroundings} surroundings
+   */
+  constructor(storage, place, surroundings) {
+    this.#storage = storage;
+    this.#place = place;
+    this.#surroundings = surroundings;
+  }
+
+  /**
+   * Fetches the lists if they are due. If that fails, they stay as they were.
+   * @returns {Promise<void>}
+   */
+  async renewLists() {
+    const { fetchLists, now } = this.#surroundings;
+    const at = now();
+    const lists = at - this.#stored().at > RENEW_LISTS_AFTER && (await fetchLists().catch(() => undefined));
+    if (lists) {
+      this.#storage.setItem(this.#place, JSON.stringify({ at, lists }));
+    }
+  }
+
+  /**
+   * The scheme of a card that is on a list, however old that is.
+   * @param {string} card
+   * @returns {Omit<CardList, 'cards'> | undefined}
+   */
+  schemeOf(card) {
+    const list = this.#stored().lists.find(({ cards }) => cards.includes(card.slice(0, CARD_ID_DIGITS)));
+    return list && { scheme: list.scheme, title: list.title, measure: list.measure, price: list.price };
+  }
+
+  /**
+   * What the operation `ScanCards` would answer, as far as the till can tell.
+   * @param {string} card
+   * @param {SignedPass | undefined} pass of a phone's offline code
+   * @param {Sale[]} unbooked all sales in the outbox
+   * @returns {Promise<UsableCard>}
+   * @throws NotOnOfflineList, OfflineLimit, or SaleStillWaits if a sale with the same card has not been sent
+   */
+  async scan(card, pass, unbooked) {
+    const { verifyPass, now } = this.#surroundings;
+    const scheme = this.schemeOf(card) ?? refuse('NotOnOfflineList');
+    const atRisk = sum(unbooked.map((sale) => sale.cents));
+    const offlineUnits = Math.floor(Math.min(MAX_OFFLINE_SALE_CENTS, MAX_OFFLINE_TOTAL_CENTS - atRisk) / scheme.price);
+    ensure(now() - this.#stored().at < DISTRUST_LISTS_AFTER && offlineUnits > 0, 'OfflineLimit');
+    ensure(!unbooked.some((sale) => !sale.reason && sale.call.pass.signer === card), 'SaleStillWaits');
+    const isGenuine = !pass || (pass.statement.amount.measure === scheme.measure && (await verifyPass(pass)));
+    ensure(isGenuine, 'NotACodeForPaying');
+    return { ...scheme, card, offlineUnits };
+  }
+
+  /** @returns {{at: number, lists: CardList[]}} */
+  #stored() {
+    const stored = this.#storage.getItem(this.#place);
+    return stored ? JSON.parse(stored) : { at: 0, lists: [] };
+  }
+}

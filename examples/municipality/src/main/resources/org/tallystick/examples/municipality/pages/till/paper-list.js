@@ -1,0 +1,91 @@
+// Enters the coupons that a shop took without its till.
+/** @import { Child } from '../../parts.js' */
+/** @import { UsableCard } from './types.js' */
+import {
+  HOUR,
+  badge,
+  card,
+  el,
+  ensure,
+  form,
+  formatDay,
+  keyOfCode,
+  lines,
+  normalizeCode,
+  note,
+  pastDayField,
+  quickly,
+  read,
+  refuse,
+  startOfDay,
+  textArea,
+} from '../kit/kit.js';
+import { parseAmount } from './amounts.js';
+import { offlineScanner, outbox, saveSale, sendSale } from './booking.js';
+import { signWithCoupon } from './consent.js';
+import { COUPON_KIND } from './paper-keys.js';
+import { explainAtTill } from './refusals.js';
+import { t } from './texts.js';
+
+/** A code of 20 characters, which spaces or hyphens may separate, and then perhaps an amount. */
+const LINE = /^((?:\w[\s-]*){20})(?:[\s;€]+(\d{1,6}(?:[.,]\d{1,2})?))?$/;
+
+/** @returns {Child} */
+export function drawPaperList() {
+  const codesLabel = [t('paperList.codes'), el('small', t('paperList.codesHint'))];
+  const fields = [pastDayField(t('paperList.day'), 'date'), textArea(codesLabel, 'codes', { maxLength: 10_000 })];
+  return card(null, el('p', t('paperList.intro')), form(fields, { label: t('paperList.enter'), run: enterList }));
+}
+
+/** @param {Record<string, string>} values */
+async function enterList({ date, codes }) {
+  const typedLines = codes.split('\n').map((line) => line.trim());
+  const results = [];
+  for (const line of typedLines.filter(Boolean)) {
+    results.push([el('code', line), ' ', await enterLine(line, date).catch(explainAtTill)]);
+  }
+  return lines(results);
+}
+
+/**
+ * @param {string} line
+ * @param {string} date
+ */
+async function enterLine(line, date) {
+  const [, code, typed] = LINE.exec(line) ?? refuse('NotACodeForPaying');
+  ensure(normalizeCode(code).startsWith(COUPON_KIND), 'NotACodeForPaying');
+  const coupon = await keyOfCode(code);
+  const scheme = await schemeOfCoupon(coupon.account);
+  const amount = parseAmount(scheme.measure, typed ?? (scheme.measure === 'USES' ? '1' : ''));
+  const pass = await signWithCoupon(coupon, amount);
+  const sale = saveSale({ pass }, amount, scheme, { soldAt: timeOfSale(date), code });
+
+  const outcome = await sendSale(sale);
+  if (outcome.status !== 'refused') {
+    return outcome.status === 'booked' ? badge('good', t('booking.PAID')) : badge('warn', t('unbooked.waits'));
+  }
+  if (outcome.problem.reason === 'AlreadyBooked') {
+    outbox().remove(sale);
+    return note('warn', t('paperList.paidBefore', { day: formatDay(outcome.problem.revert?.value.at) }));
+  }
+  return explainAtTill(outcome.problem);
+}
+
+/**
+ * Also for a coupon that cannot pay now: the ledger judges it by the day of the sale.
+ * @param {string} account
+ * @returns {Promise<Pick<UsableCard, 'title' | 'measure' | 'price'>>}
+ */
+async function schemeOfCoupon(account) {
+  return offlineScanner().schemeOf(account) ?? quickly(read('SchemeOfCoupon', { coupon: account }));
+}
+
+/**
+ * A moment around noon of a day, but not in the future. It is random because the outbox recognizes its own booking by
+ * the time: a coupon that is entered twice must not pass for a repeated attempt.
+ * @param {string} date
+ */
+function timeOfSale(date) {
+  const aroundNoon = Date.parse(startOfDay(date)) + Math.floor((12 + Math.random()) * HOUR);
+  return Math.min(aroundNoon, Date.now());
+}

@@ -1,0 +1,240 @@
+// Paying at a till. The phone's code holds nothing that can be spent: it lets one shop ask once, and the holder answers.
+/** @import { Child } from '../../parts.js' */
+/** @import { Client } from '../../tallystick.js' */
+/** @import { Quantity } from '../common/town.js' */
+/** @import { Payer, Purse } from './payer.js' */
+/** @import { Booking, PhoneView, TillQuestion } from './types.js' */
+import { addressText, quantityText } from '../common/words.js';
+import {
+  SECOND,
+  buttons,
+  clientFor,
+  codeBlock,
+  el,
+  explain,
+  fill,
+  form,
+  isUnreachable,
+  linkButton,
+  note,
+  output,
+  pathTo,
+  pause,
+  quickly,
+  read,
+  redraw,
+  refuse,
+  row,
+  showStep,
+  write,
+} from '../kit/kit.js';
+import { amountField, parseAmount } from './amounts.js';
+import { shortlyFromNow, signPass, voidPass } from './passes.js';
+import { payerOf } from './payer.js';
+import { qrPicture } from './qr-picture.js';
+import { t } from './texts.js';
+
+const PAUSE_AFTER_PROBLEM = 2 * SECOND;
+
+/**
+ * @param {Record<string, string>} parameters say who pays
+ * @param {AbortSignal} signal ends the code
+ * @returns {Promise<Child>}
+ */
+export async function drawPay(parameters, signal) {
+  const checkout = new Checkout(await payerOf(parameters), signal);
+  checkout.run();
+  return [
+    checkout.regions(),
+    row(
+      linkButton('holder/', t('pay.back')),
+      linkButton(pathTo('holder/offline-code', parameters), t('pay.noConnection')),
+    ),
+  ];
+}
+
+/** One visit to a till. */
+class Checkout {
+  #payer;
+  #signal;
+  #news = output();
+  #stage = el('section.centre');
+  #trouble = output();
+
+  /** @type {PhoneView | undefined} what the stage shows; undefined while a new code is needed */
+  #view;
+
+  /** @type {Client | undefined} signed in with the key of a right, which the server recognizes without a dossier */
+  #client;
+
+  /**
+   * @param {Payer} payer
+   * @param {AbortSignal} signal
+   */
+  constructor(payer, signal) {
+    this.#payer = payer;
+    this.#signal = signal;
+    signal.addEventListener('abort', () => this.#leave());
+  }
+
+  regions() {
+    return [this.#news, this.#trouble, this.#stage];
+  }
+
+  /** Follows the till until the holder leaves. A problem is shown once, and stays until a request succeeds. */
+  async run() {
+    while (!this.#signal.aborted) {
+      try {
+        await this.#advance();
+        fill(this.#trouble);
+      } catch (error) {
+        if (!this.#trouble.hasChildNodes()) {
+          fill(this.#trouble, isUnreachable(error) ? note('bad', t('pay.unreachable')) : explain(error));
+        }
+        await pause(PAUSE_AFTER_PROBLEM);
+      }
+    }
+  }
+
+  async #advance() {
+    const view = await this.#nextView();
+    if (!view || this.#signal.aborted) {
+      this.#view = undefined;
+    } else if (view.stage === 'ABANDONED') {
+      await this.#takeBack(view);
+    } else if (view.stage === 'BOOKED') {
+      await this.#showBooked(view, view.booking);
+    } else if (view.stage === 'ENDED') {
+      fill(this.#news, note('warn', t('pay.notPaid')));
+      this.#view = undefined;
+    } else if (view.stage !== this.#view?.stage) {
+      this.#view = view;
+      this.#show(view);
+    }
+  }
+
+  /** @returns {Promise<PhoneView | undefined>} undefined if the server has forgotten the code */
+  async #nextView() {
+    this.#client ??= await clientFor(this.#payer.purses[0].key);
+    if (!this.#view) {
+      return quickly(this.#write('OpenCheckout', { cards: this.#payer.purses.map(({ key }) => key.account) }));
+    }
+    const { code, stage } = this.#view;
+    return read('WatchCheckout', { code, seen: stage }, this.#client).catch((error) =>
+      error.reason === 'NotShowing' ? this.#afterLostCode() : Promise.reject(error),
+    );
+  }
+
+  /**
+   * @param {string} operation
+   * @param {object} fields
+   */
+  #write(operation, fields) {
+    return write(operation, fields, { client: this.#client });
+  }
+
+  /** A yes must not outlive the code, or the holder would say yes again and pay twice. */
+  async #afterLostCode() {
+    if (this.#view?.stage === 'AGREED') {
+      await this.#takeBack(this.#view).catch(() => fill(this.#news, note('warn', t('pay.lookFirst'))));
+    }
+    return undefined;
+  }
+
+  /** @param {PhoneView} view */
+  #show(view) {
+    const { question, agreed, code, digits } = view;
+    if (!question) {
+      const picture = [el('p', t('pay.showQr')), qrPicture(code), el('p', t('pay.sayDigits')), codeBlock(digits)];
+      fill(this.#stage, el('h2', this.#payer.name), picture, el('small', t('pay.weAskFirst')));
+      return;
+    }
+    fill(this.#news);
+    const heading = [
+      el('h2', t('pay.request', { shop: question.shopName })),
+      el('p.figure', quantityText(agreed ?? question.amount)),
+    ];
+    const where = el('p.soft', addressText(question.address));
+    if (agreed) {
+      const takeBack = { label: t('pay.takeBack'), run: () => this.#takeBack(view) };
+      showStep(this.#stage, heading, note('warn', t('pay.confirmed')), buttons(takeBack));
+    } else {
+      const { title } = this.#purseOf(question);
+      showStep(this.#stage, heading, el('p', `${title}, ${this.#payer.name}`), where, this.#answerForm(code, question));
+    }
+  }
+
+  /**
+   * If too little is left, the holder chooses the part. The shop is told nothing else.
+   * @param {string} code
+   * @param {TillQuestion} question
+   */
+  #answerForm(code, question) {
+    const { free } = this.#purseOf(question);
+    const decline = { label: t('pay.decline'), run: () => this.#write('AnswerTill', { code }) };
+    if (question.amount.units <= free.units) {
+      return form([], { label: t('pay.confirm'), run: () => this.#agree(code, question, question.amount) }, decline);
+    }
+    if (free.units === 0) {
+      return form(note('warn', t('pay.nothingLeft')), decline);
+    }
+    /** @param {Record<string, string>} values */
+    const payPart = (values) => {
+      const part = parseAmount(free.measure, values.amount);
+      return part.units > free.units ? refuse('MoreThanYouHave') : this.#agree(code, question, part);
+    };
+    const fields = [note('warn', t('pay.tooLittle', { left: quantityText(free) })), amountField(free.measure, free)];
+    return form(fields, { label: t('pay.payPart'), run: payPart }, decline);
+  }
+
+  /**
+   * @param {string} code
+   * @param {TillQuestion} question the one that the holder has seen
+   * @param {Quantity} amount
+   */
+  async #agree(code, question, amount) {
+    const terms = { submitter: question.shop, amount, number: question.number, validUntil: await shortlyFromNow() };
+    await this.#write('AnswerTill', {
+      code,
+      pass: await signPass(this.#purseOf(question).key, { mode: 'EXACT', ...terms }),
+    });
+  }
+
+  /** @param {PhoneView} view */
+  async #takeBack(view) {
+    const question = view.question ?? refuse('QuestionGone');
+    const booking = await voidPass(this.#purseOf(question).key, question.number, this.#client);
+    if (booking) {
+      await this.#showBooked(view, booking);
+    } else {
+      fill(this.#news, note('warn', t('pay.notPaid')));
+    }
+  }
+
+  /**
+   * @param {PhoneView} view
+   * @param {Booking | undefined} booking
+   */
+  async #showBooked({ question, agreed }, booking) {
+    if (question && agreed && !this.#signal.aborted) {
+      const values = { amount: quantityText(agreed), shop: question.shopName };
+      const unpaid = booking === 'HELD' ? t('pay.held', values) : t('pay.notPaid');
+      await redraw(booking === 'PAID' ? t('pay.paid', values) : note('warn', unpaid), 'holder/');
+    }
+  }
+
+  /**
+   * @param {TillQuestion} question
+   * @returns {Purse}
+   */
+  #purseOf({ card }) {
+    return this.#payer.allPurses.find(({ key }) => key.account === card) ?? refuse('QuestionGone');
+  }
+
+  /** If this does not arrive, the code lapses by itself, and it pays nothing meanwhile. */
+  #leave() {
+    if (this.#view && !this.#view.agreed) {
+      this.#write('AnswerTill', { code: this.#view.code }).catch(() => undefined);
+    }
+  }
+}

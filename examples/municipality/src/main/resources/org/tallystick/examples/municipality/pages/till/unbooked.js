@@ -1,0 +1,60 @@
+// The part of the till's screen that shows the outbox. A refused sale stays there until it is paid or reported.
+/** @import { Sale } from './outbox.js' */
+import { quantityText } from '../common/words.js';
+import { badge, buttons, card, el, formatMoment, lines, live, redraw, write } from '../kit/kit.js';
+import { outbox } from './booking.js';
+import { explainAtTill } from './refusals.js';
+import { t } from './texts.js';
+
+/** Enough of a card's account for an officer to find it. */
+const REPORTED_CARD_DIGITS = 12;
+
+/**
+ * A live region, which is empty while all sales are booked.
+ * @returns {Promise<HTMLElement>}
+ */
+export function unbookedCard() {
+  return live(async () => {
+    const sales = outbox().sales();
+    return sales.length > 0 && card(t('unbooked.title'), lines(sales.map(saleLine)));
+  });
+}
+
+/** @param {Sale} sale */
+function saleLine(sale) {
+  const description = el('p', describe(sale), sale.code && [', ', el('code', sale.code)]);
+  if (!sale.reason) {
+    return [description, badge('warn', t('unbooked.waits'))];
+  }
+  const remedies = buttons(
+    { label: t('unbooked.tryAgain'), run: () => retry(sale) },
+    { label: t('unbooked.report'), run: () => report(sale) },
+  );
+  return [description, explainAtTill(sale), remedies];
+}
+
+/** @param {Sale} sale */
+function describe({ title, call, at }) {
+  return [title, quantityText(call.amount), formatMoment(at)].join(', ');
+}
+
+/** @param {Sale} sale */
+async function retry(sale) {
+  const { status } = await outbox().send(sale);
+  return status === 'booked' ? redraw(t('unbooked.booked', { sale: describe(sale) })) : t('unbooked.stillRefused');
+}
+
+/**
+ * The report leaves out a coupon's code, which is its key.
+ * @param {Sale} sale
+ */
+async function report(sale) {
+  const text = t('unbooked.reportText', {
+    sale: describe(sale),
+    card: sale.call.pass.signer.slice(0, REPORTED_CARD_DIGITS),
+    reason: explainAtTill(sale).textContent ?? '',
+  });
+  await write('AskQuestion', { text });
+  outbox().remove(sale);
+  await redraw(t('unbooked.reported'));
+}

@@ -1,0 +1,120 @@
+// The till opens without connection only if the browser has a copy of every module that it needs.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
+import { installForOfflineUse } from '#kit/install.js';
+
+const PROJECT = new URL('../../../../../', import.meta.url);
+const PAGES = new URL('../../main/resources/org/tallystick/examples/municipality/pages/', import.meta.url);
+const KIT_PAGES = new URL('p2p/application/src/main/resources/org/tallystick/application/pages/', PROJECT);
+const GATEWAY = new URL('p2p/gateway/src/main/resources/org/tallystick/gateway/', PROJECT);
+
+const ORIGIN = 'http://127.0.0.1/';
+const APP = `${ORIGIN}app/`;
+
+/** The kit has the browser remember this many of the files that a page has fetched; the rest would be missing from the copy. */
+const RESOURCE_TIMING_BUFFER_SIZE = 2_000;
+
+const STATIC_IMPORT = /^(?:import|export)\s(?:[^;']*?\sfrom\s)?'(\.[^']+)';/gm;
+const COMMENT = /\/\*[^]*?\*\/|^\s*\/\/.*/gm;
+
+/** @param {string} url of a file that the gateway serves */
+function sourceOf(url) {
+  const folder = /\/app\/(kit\/|offline\.js)/.test(url) ? KIT_PAGES : PAGES;
+  const file = url.startsWith(APP)
+    ? new URL(url.slice(APP.length), folder)
+    : new URL(url.slice(ORIGIN.length), GATEWAY);
+  return readFileSync(file, 'utf8');
+}
+
+/** The URLs of the modules that a browser has loaded when the till's `role.js` runs. Fails if one does not exist. */
+function modulesOfTheTill() {
+  const urls = new Set([`${APP}app.js`, `${APP}till/role.js`]);
+  for (const url of urls) {
+    for (const [, path] of sourceOf(url).matchAll(STATIC_IMPORT)) {
+      urls.add(new URL(path, url).href);
+    }
+  }
+  return [...urls];
+}
+
+/**
+ * Installs the till in a browser that has fetched some URLs.
+ * @param {import('node:test').TestContext} context
+ * @param {string[]} fetched
+ * @returns {Promise<string[]>} the URLs that were copied
+ */
+async function install(context, fetched) {
+  context.mock.method(performance, 'getEntriesByType', () => fetched.map((name) => ({ name })));
+  /** @type {string[]} */
+  const copied = [];
+  const cache = { addAll: async (/** @type {string[]} */ urls) => copied.push(...urls) };
+  const register = context.mock.fn();
+  Object.defineProperties(globalThis, {
+    caches: { configurable: true, value: { open: async () => cache } },
+    navigator: { configurable: true, value: { serviceWorker: { register } } },
+  });
+  await installForOfflineUse();
+  assert.deepEqual(register.mock.calls[0].arguments, ['offline.js']);
+  return copied.map((url) => new URL(url, APP).href);
+}
+
+/**
+ * Hands the service worker one request.
+ * @param {string} method
+ * @param {() => Promise<Response>} fetch the network
+ * @param {Response} [copy]
+ * @returns {Promise<Response> | undefined} undefined if the worker leaves the request to the browser
+ */
+function askWorker(method, fetch, copy) {
+  /** @type {Promise<Response> | undefined} */
+  let answer;
+  const event = {
+    request: { method },
+    respondWith(/** @type {Promise<Response>} */ response) {
+      answer = response;
+    },
+  };
+  const addEventListener = (/** @type {string} */ _, /** @type {Function} */ listener) => listener(event);
+  runInNewContext(sourceOf(`${APP}offline.js`), { addEventListener, fetch, Response, caches: { match: () => copy } });
+  return answer;
+}
+
+test('every module of the till and of the client is copied once, and no operation is', async (context) => {
+  const modules = modulesOfTheTill();
+  assert.ok(modules.includes(`${ORIGIN}tallystick.js`) && modules.includes(`${APP}till/outbox.js`));
+  const files = [...modules, `${ORIGIN}page.css`, `${APP}app.css`];
+
+  const copied = await install(context, [...files, ...files, `${APP}about`]);
+
+  const others = [APP, `${ORIGIN}icon.svg`, `${ORIGIN}health/live`, `${ORIGIN}v1/genesis`, `${ORIGIN}v1/contracts`];
+  assert.deepEqual(copied.sort(), [...files, ...others].sort());
+});
+
+test('no module of the till loads another one later, when the copy has been made', () => {
+  const lazy = modulesOfTheTill().filter((url) => /\bimport\(/.test(sourceOf(url).replace(COMMENT, '')));
+
+  assert.deepEqual(lazy, [`${APP}app.js`]); // it loads the roles
+});
+
+test('the browser remembers all modules of the till, with room for those of another role', () => {
+  assert.ok(modulesOfTheTill().length < RESOURCE_TIMING_BUFFER_SIZE / 2);
+});
+
+test('the service worker answers with the copy only while the gateway cannot be reached', async () => {
+  const copy = new Response('copy');
+  const fresh = new Response('fresh');
+  const refusal = new Response('', { status: 403 });
+  const fromProxy = new Response('', { status: 502 });
+
+  assert.equal(await askWorker('GET', async () => fresh, copy), fresh);
+  assert.equal(await askWorker('GET', async () => refusal, copy), refusal);
+  assert.equal(await askWorker('GET', async () => fromProxy, copy), copy);
+  assert.equal(await askWorker('GET', async () => fromProxy), fromProxy);
+  assert.equal(await askWorker('GET', () => Promise.reject(new TypeError('offline')), copy), copy);
+  assert.equal(
+    askWorker('POST', async () => fresh, copy),
+    undefined,
+  );
+});
