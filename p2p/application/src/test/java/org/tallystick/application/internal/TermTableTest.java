@@ -77,4 +77,10 @@ class TermTableTest {
         database.read(sql -> SqlConnections.update(sql, "delete from " + TermTable.NAME));
         assertThat(table.rows(List.of("van"))).hasSize(2);
     }
+
+    @Test
+    void findsTheNewestVersionsBeforeAPosition() throws SQLException {
+        assertThat(table.rowsBefore("van", Long.MAX_VALUE, 9)).containsExactly(row("van", 2), row("van", 1));
+        assertThat(table.rowsBefore("van", 2, 9)).containsExactly(row("van", 1));
+    }
 }

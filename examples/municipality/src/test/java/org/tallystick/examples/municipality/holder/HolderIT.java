@@ -3,19 +3,26 @@ package org.tallystick.examples.municipality.holder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Decline;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -24,21 +31,37 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
 import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
 import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
 import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
 import org.tallystick.examples.municipality.holder.HolderOperations.MyHistory;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnMember;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnPaper;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnPayment;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
 import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
 import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
 import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
+import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.CountDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
@@ -46,8 +69,12 @@ import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedRuns;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
+import org.tallystick.examples.municipality.requests.Complaint.Topic;
+import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
 import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -176,5 +203,104 @@ class HolderIT {
         refused(
                 "NotAllowed",
                 () -> town.client(LetterKeys.signInKey(family.letter())).call(new LinkRights(List.of())));
+    }
+
+    @Test
+    void eachParentHasAnOwnPhoneAndAnAdultsRightsAreHersAlone() {
+        List<ParentForm> parents = Stream.of("A. Smit", "B. Bos")
+                .map(name -> new ParentForm(name, "", /* isOtherPerson= */ false))
+                .toList();
+        MemberForm child = new MemberForm(
+                Optional.empty(), Desk.randomBsn(), "Kim Smit", town.today().minusYears(8), Optional.empty());
+        MemberForm adult = new MemberForm(
+                Optional.empty(), Desk.randomBsn(), "B. Bos", town.today().minusYears(40), Optional.of(Parent.SECOND));
+        FamilyForm form =
+                new FamilyForm("H" + child.bsn(), "Kade 2, 9999 AB Kerfstede", 100, parents, List.of(child, adult));
+        Hash id = town.carryOut(new NewFamily(form, "", List.of(scheme))).id();
+        List<DecisionLetter> letters = Postroom.print(town, id);
+        Phone first = Phone.activate(town, Postroom.codeOf(letters.get(0)));
+        Phone second = Phone.activate(town, Postroom.codeOf(letters.get(1)));
+        assertThat(first.family().members()).extracting(OwnMember::name).containsExactly("Kim Smit");
+        assertThat(second.family().rights())
+                .hasSize(2)
+                .allMatch(right -> right.card().isPresent());
+
+        OwnRight shared = second.family().rights().get(0);
+        Signed<Instruction> spite =
+                first.instruct(shared.id(), new ReportLost(shared.card().orElseThrow()));
+        refused("NotAllowed", () -> first.client().call(new RelayDeeds(List.of(spite))));
+        second.ask("Only for the office");
+        assertThat(first.client().call(new MyRequests()).questions()).isEmpty();
+        town.officer(0).call(new BlockLetter(id, Parent.FIRST));
+        refused("NotAllowed", first::family);
+        assertThat(second.family().rights()).allMatch(right -> right.card().isPresent());
+    }
+
+    @Test
+    void aLaterRightGoesToThePhoneAndGetsALetterWithoutACode() {
+        Resident family = Residents.household(town, scheme);
+        Phone phone = Phone.activate(
+                town, Postroom.codeOf(Postroom.print(town, family.id()).get(0)));
+        Scheme later = SchemeDesk.create(town, SchemeDesk.uses("Later"));
+        town.carryOut(
+                new GrantRight(family.id(), family.household().members().get(0).bsn(), later, Optional.empty()));
+        phone.link();
+        assertThat(phone.family().rights())
+                .hasSize(2)
+                .allMatch(right -> right.card().isPresent());
+        assertThat(Postroom.printDue(town))
+                .filteredOn(letter -> letter.household().equals(family.id()))
+                .singleElement()
+                .matches(letter -> letter.rights().size() == 2 && letter.code().isEmpty());
+        assertThat(town.officer(0).call(new CountDueLetters(0)).count()).isZero();
+    }
+
+    @Test
+    void aFamilySeesACouponThatItNeverGotAndTheAuditorSeesWhoMadeIt() {
+        Resident family = Residents.household(town, scheme);
+        Phone phone = Phone.activate(town, family.letter());
+        PaperDesk.coupons(town, family.right(scheme), 1, Quantity.cents(5_000));
+        assertThat(phone.family().rights().get(0).onPaper()).isEqualTo(Quantity.cents(5_000));
+        OwnPaper coupon = phone.client().call(new MyHistory(0)).papers().get(0);
+        phone.client().call(new Complain(Topic.PAPER, Optional.of(coupon.card()), Optional.empty(), ""));
+        assertThat(phone.family().rights().get(0).free()).isEqualTo(Quantity.cents(30_000));
+        assertThat(town.officer(2)
+                        .call(new ListComplaints(0))
+                        .complaints()
+                        .get(0)
+                        .involved())
+                .extracting(Staff::name)
+                .isEqualTo(MadeUpTown.OFFICERS.subList(0, 2));
+
+        Till till = new Till(town, Shopkeepers.admitted(town, Trade.TOYS, scheme), Trade.TOYS);
+        till.pay(new PayingPhone(town, phone.keyOf(family.right(scheme))), scheme, Quantity.cents(1_250));
+        OwnPayment payment = phone.client().call(new MyHistory(0)).payments().get(0);
+        assertThat(payment).matches(paid -> paid.basis() == Basis.PHONE && paid.isOwnPhone() && !paid.isDisputed());
+        phone.complain(payment.id(), "Never been there");
+        assertThat(phone.client().call(new MyHistory(0)).payments().get(0).isDisputed())
+                .isTrue();
+    }
+
+    @Test
+    void aKnownKeyIsServedOnlySoOften() throws Exception {
+        PrivateKey key = LetterKeys.signInKey(Residents.household(town, scheme).letter());
+        String token = ReaderStatement.sign(
+                        town.ledger().chainId(),
+                        town.uri(),
+                        AccountCodec.idOf(key.publicKey()),
+                        town.now().plusSeconds(300),
+                        key)
+                .token();
+        HttpRequest request = HttpRequest.newBuilder(town.uri().resolve("/app/LetterStanding"))
+                .headers("authorization", "Bearer " + token, "content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        HttpClient http = HttpClient.newHttpClient();
+        int served = 0;
+        while (served < 300
+                && http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200) {
+            served++;
+        }
+        assertThat(served).isBetween(HolderPart.WRITES_PER_MINUTE, 2 * HolderPart.WRITES_PER_MINUTE);
     }
 }

@@ -66,6 +66,7 @@ export default {
   'spent.withdraw': 'Withdraw',
   'spent.collected': 'I have received it',
   'spent.done': 'Done.',
+  'spent.allPaper': 'All cards and coupons',
   'spent.papers': 'On paper',
   'spent.paperLost': 'Lost: block it',
   'spent.accounts': 'Your bank account',

@@ -66,6 +66,7 @@ export default {
   'spent.withdraw': 'Trek in',
   'spent.collected': 'Ik heb het ontvangen',
   'spent.done': 'Gelukt.',
+  'spent.allPaper': 'Alle passen en bonnen',
   'spent.papers': 'Op papier',
   'spent.paperLost': 'Kwijt: blokkeer',
   'spent.accounts': 'Uw bankrekening',

@@ -2,13 +2,14 @@
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
 import { installForOfflineUse } from '../kit/kit.js';
+import { drawOwnPaper } from '../paper/own-paper.js';
 import { questionsCard } from '../requests/questions.js';
-import { drawPlaces } from '../shops/places.js';
+import { placeCards } from '../shops/places.js';
 import { holder as paying } from '../till/holder-screens.js';
 import { drawActivation, forgetCode, rememberCode } from './activation.js';
 import { drawCosts } from './costs.js';
 import { drawCredit } from './credit.js';
-import { connectAsPhone, keptPhone, loadFamily } from './phone.js';
+import { connectAsPhone, currentFamily, keptPhone, loadFamily } from './phone.js';
 import { drawNewRecoveryCode, recoveryCards } from './recovery.js';
 import { drawSpent } from './spent.js';
 import { t } from './texts.js';
@@ -43,12 +44,17 @@ export async function gate() {
   return keptPhone()?.isNoted ? undefined : { title: t('recovery.title'), draw: drawNewRecoveryCode };
 }
 
+function drawPlaces() {
+  return placeCards(currentFamily().members.flatMap(({ rights }) => rights.map(({ scheme }) => scheme)));
+}
+
 /** @type {Record<string, Screen>} */
 export const screens = {
   '': { tab: t('credit.tab'), title: t('credit.title'), draw: drawCredit },
   shops: { tab: t('places.tab'), title: t('places.title'), draw: drawPlaces },
   spent: { tab: t('spent.tab'), title: t('spent.title'), draw: drawSpent },
   help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
+  paper: { under: 'spent', title: t('spent.allPaper'), draw: drawOwnPaper },
   costs: { under: '', title: t('costs.title'), draw: drawCosts },
   ...paying,
 };

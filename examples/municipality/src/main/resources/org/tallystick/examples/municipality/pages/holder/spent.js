@@ -54,6 +54,7 @@ export async function drawSpent({ page = '0' }) {
     history.papers.length > 0 && card(t('spent.papers'), lines(history.papers.map(paperLine))),
     history.accounts.length > 0 && accountsCard(history.accounts),
     card(t('spent.phones'), lines(history.phones.map(phoneLine).toReversed())),
+    row(linkButton('holder/paper', t('spent.allPaper'))),
   ];
 }
 

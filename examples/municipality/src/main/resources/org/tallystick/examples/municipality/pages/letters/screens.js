@@ -1,7 +1,19 @@
 // The screens that this folder adds to a role, and its part of an officer's screen of a family.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
-import { badge, buttons, card, confirmation, el, form, formatList, lines, read, saveAndRedraw, write } from '../kit/kit.js';
+import {
+  badge,
+  buttons,
+  card,
+  confirmation,
+  el,
+  form,
+  formatList,
+  lines,
+  read,
+  saveAndRedraw,
+  write,
+} from '../kit/kit.js';
 import { drawLetters, drawRuns } from './runs.js';
 import { t } from './texts.js';
 
@@ -23,7 +35,7 @@ export async function familyPart({ id }) {
   const letters = await read('LettersOf', { household: id });
   return card(
     t('parents.title'),
-    lines(letters.map((one) => parentLine(id, one))),
+    lines(letters.map((parent) => parentLine(id, parent))),
     buttons({ label: t('parents.print'), run: () => saveAndRedraw('PrepareLetters', { households: [id] }) }),
   );
 }

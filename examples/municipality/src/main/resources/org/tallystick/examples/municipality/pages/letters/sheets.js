@@ -30,24 +30,24 @@ export async function decisionSheets(letters, language) {
   const codes = letters.flatMap(({ code }) => code ?? []);
   const pictures = await qrCodes(codes.map((code) => `${town.publicUrl}#/holder?code=${code}`));
   const say = t.in(language);
-  return letters.map((one) => {
+  return letters.map((decision) => {
     const caption = say('letter.scan', { address: town.publicUrl });
-    const start = one.code
-      ? [codeBox(caption, one.code, pictures[codes.indexOf(one.code)]), el('p', say('letter.worksOnce'))]
+    const start = decision.code
+      ? [codeBox(caption, decision.code, pictures[codes.indexOf(decision.code)]), el('p', say('letter.worksOnce'))]
       : el('p', say('letter.onYourPhone'));
-    return sheet(one, language, say('letter.subject'), [
+    return sheet(decision, language, say('letter.subject'), [
       el('p', say('letter.intro')),
       el(
         'ul',
-        one.rights.map((right) => grantLine(right, language)),
+        decision.rights.map((right) => grantLine(right, language)),
       ),
       start,
       el('h3', say('letter.why')),
-      el('p', say('letter.ground', { regulation: town.regulation || say('letter.rules'), income: one.income })),
-      offersOf(one).map((offer) => el('small', ruleOf(offer, language))),
+      el('p', say('letter.ground', { regulation: town.regulation || say('letter.rules'), income: decision.income })),
+      offersOf(decision).map((offer) => el('small', ruleOf(offer, language))),
       el('p', say('letter.byProgram', { help: town.help })),
       el('h3', say('letter.disagree')),
-      el('p', say('letter.objection', { until: one.lastDayToObject, objections: town.objections })),
+      el('p', say('letter.objection', { until: decision.lastDayToObject, objections: town.objections })),
     ]);
   });
 }
@@ -59,9 +59,9 @@ export async function decisionSheets(letters, language) {
  */
 export function noticeSheets(letters, language) {
   const say = t.in(language);
-  return letters.map((one) =>
-    sheet(one, language, say('notice.subject'), [
-      el('p', say('notice.sent', { date: one.date })),
+  return letters.map((decision) =>
+    sheet(decision, language, say('notice.subject'), [
+      el('p', say('notice.sent', { date: decision.date })),
       el('p', say('notice.call', { help: town.help })),
     ]),
   );

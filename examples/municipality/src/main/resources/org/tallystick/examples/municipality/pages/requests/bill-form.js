@@ -30,7 +30,7 @@ const JPEG_QUALITY = 0.7;
 export function billForm(needsPhoto, send) {
   const salt = toHex(crypto.getRandomValues(new Uint8Array(SALT_SIZE))); // fixed, so pressing twice makes one request
   const fields = [
-    selectField(t('bill.expense'), 'expense', Object.fromEntries(EXPENSES.map((one) => [one, t(`expense.${one}`)]))),
+    selectField(t('bill.expense'), 'expense', Object.fromEntries(EXPENSES.map((kind) => [kind, t(`expense.${kind}`)]))),
     moneyField(t('bill.amount'), 'amount'),
     pastDayField(t('bill.date'), 'date'),
     needsPhoto && inputField(t('bill.photo'), 'photo', { type: 'file', accept: 'image/*' }),

@@ -17,7 +17,7 @@ export async function drawComplaints({ before = '0' }) {
     timeColumn(t('complaints.when'), ({ at }) => at),
     { title: t('complaints.about'), value: complaintSubject },
     { title: t('complaints.involved'), value: ({ involved }) => formatList(involved.map(({ name }) => name)) },
-    { title: t('complaints.state'), value: (one) => complaintBadge(one).textContent, show: complaintBadge },
+    { title: t('complaints.state'), value: (complaint) => complaintBadge(complaint).textContent, show: complaintBadge },
     {
       title: t('complaints.trail'),
       show: ({ household }) => link(pathInRole('journal', { dossier: household }), t('complaints.journal')),

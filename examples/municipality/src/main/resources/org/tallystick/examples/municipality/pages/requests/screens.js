@@ -47,7 +47,7 @@ export async function familyPart({ id, members }) {
  */
 function billEntries({ name, rights }, schemes) {
   return rights.map(({ id, scheme, blocked }) => {
-    const offer = schemes.find((one) => one.scheme.name === scheme.name && !one.hasEnded)?.offer;
+    const offer = schemes.find((listed) => listed.scheme.name === scheme.name && !listed.hasEnded)?.offer;
     if (blocked || !offer || !['BILLS', 'ON_REQUEST'].includes(offer.form)) {
       return null;
     }

@@ -1,0 +1,177 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
+
+/** From the letter to a parent's phone, back in after a loss, and school costs and complaints to the office and the auditor. */
+class TownHolderIT extends TownBrowser {
+    private static final String WITHOUT_ED25519 = """
+        for (const name of ['generateKey', 'importKey', 'sign', 'verify']) {
+          const real = SubtleCrypto.prototype[name];
+          SubtleCrypto.prototype[name] = function (...args) {
+            return args.some((arg) => (arg?.name ?? arg) === 'Ed25519')
+              ? Promise.reject(new DOMException('Unrecognized name', 'NotSupportedError'))
+              : real.apply(this, args);
+          };
+        }""";
+
+    private static final String AUTHENTICATOR = """
+        {"options": {"protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasResidentKey": true,
+          "hasUserVerification": true, "isUserVerified": true, "hasPrf": true}}""";
+
+    private Scheme scheme(Offer offer) {
+        return SchemeDesk.create(town, offer);
+    }
+
+    private void enter(Page page, String code) {
+        type(page, "code", code);
+        press(page, "Start|Begin");
+    }
+
+    /** Returns the recovery code that the screen shows. */
+    private String keepCode(Page page) {
+        read(page, "Keep your recovery code|Bewaar uw herstelcode");
+        String code = page.innerText(".code");
+        press(page, "I have kept the code|Ik heb de code bewaard");
+        read(page, "What you have left|Dit hebt u nog");
+        return code;
+    }
+
+    private static void dropStorage(Page page) {
+        page.evaluate("() => { localStorage.clear(); sessionStorage.clear(); }");
+        page.reload();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nl", "en"})
+    void fromTheLetterToAComplaint(String spoken) throws IOException {
+        speak(spoken);
+        Resident family = Residents.household(
+                town, scheme(SchemeDesk.budget("Meedoen " + spoken)), scheme(SchemeDesk.bills("School " + spoken)));
+        town.carryOut(new PrepareLetters(List.of(family.id())));
+        Page office = officer(0);
+        go(office, "office/letters");
+        look(office, "Who printed what|Wie drukte wat af", "letters");
+        office.locator("[name=language]").first().selectOption(spoken);
+        press(office, "Show the letters|Toon de brieven");
+        look(office, "within six weeks|binnen zes weken", "letter");
+        assertThat(office.innerText(".letter")).contains("300", "Dorpsstraat 1", "9999 AB");
+
+        Page phone = open("holder?code=" + office.innerText(".letter .code").replace(" ", ""));
+        look(phone, "Been here before|Al eerder begonnen", "activation");
+        press(phone, "Start|Begin");
+        look(phone, "Keep your recovery code|Bewaar uw herstelcode", "recovery-code");
+        keepCode(phone);
+        look(phone, "Sam Jansen", "credit");
+        claim(phone, office);
+
+        go(phone, "holder/spent");
+        press(phone, "This was not me|Dit was ik niet");
+        look(phone, "An officer decided|Een medewerker besloot", "spent");
+        press(phone, "Report it|Meld het");
+        look(phone, "Bank account not recognised|Bankrekening niet herkend", "help");
+        go(office, "office/inbox");
+        look(office, "Complaint from|Klacht van", "complaint");
+
+        town.catchUp();
+        Page auditor = auditor();
+        go(auditor, "audit/complaints");
+        look(auditor, "Bank account not recognised|Bankrekening niet herkend", "complaints");
+        go(auditor, "audit/letters");
+        look(auditor, "before the post could arrive|voordat de post er kon zijn", "printed");
+    }
+
+    private void claim(Page phone, Page office) throws IOException {
+        press(phone, "Ask back costs|Kosten terugvragen");
+        type(phone, "amount", "32,50");
+        choose(phone, "bill.jpg", Caseworker.newPhoto().toArray());
+        look(phone, "Photo of the bill|Foto van de rekening", "costs");
+        press(phone, "Send|Verstuur");
+        read(phone, "We are looking at it|Wij kijken ernaar");
+        go(office, "office/inbox");
+        Locator request = office.locator("section")
+                .filter(new Locator.FilterOptions().setHasText(text("32.50|32,50")))
+                .last();
+        request.getByText(text("Show the bill|Toon de rekening")).click();
+        office.waitForSelector("canvas");
+        look(office, "The program advises|Het programma adviseert", "inbox");
+        request.locator("button.primary").click();
+        read(office, "Waits for a second officer|Wacht op een tweede medewerker");
+        assertThat(approveLatest().failed()).isZero();
+    }
+
+    @Test
+    void aParentGetsBackInWithoutTheOfficeAndWithoutEd25519() throws IOException {
+        speak("nl");
+        Resident family = Residents.household(town, scheme(SchemeDesk.bills("Terug")));
+        Page phone = open("holder");
+        phone.addInitScript(WITHOUT_ED25519);
+        phone.reload();
+        phone.route("**/app/LinkRights", route -> route.abort());
+        enter(phone, family.letter().text());
+        phone.waitForRequest("**/app/LinkRights", () -> {});
+        phone.unrouteAll();
+        phone.reload();
+        String code = keepCode(phone);
+        read(phone, "Kosten terugvragen");
+
+        dropStorage(phone);
+        enter(phone, code);
+        press(phone, "Ja, dezelfde telefoon");
+        read(phone, "Kosten terugvragen");
+
+        Page next = open("holder");
+        enter(next, code);
+        look(next, "Is dit de telefoon", "which-phone");
+        press(next, "Nee, stop de oude telefoon");
+        assertThat(keepCode(next)).isNotEqualTo(code);
+        read(next, "Kosten terugvragen");
+
+        phone.reload();
+        look(phone, "naar een andere telefoon gegaan", "moved");
+        tick(phone, "sure");
+        press(phone, "Blokkeer nu");
+        read(phone, "Geblokkeerd. Wij hebben uw melding");
+        next.reload();
+        read(next, "Deze code is geblokkeerd");
+    }
+
+    /** A passkey needs a host name. */
+    @Test
+    void aPasskeyBringsAParentBackIn() {
+        speak("nl");
+        Resident family = Residents.household(town, scheme(SchemeDesk.bills("Passkey")));
+        Page phone = visitor("nl", 360, "http://localhost:" + town.uri().getPort() + "/app/#/holder");
+        CDPSession devices = phone.context().newCDPSession(phone);
+        devices.send("WebAuthn.enable");
+        devices.send(
+                "WebAuthn.addVirtualAuthenticator",
+                JsonParser.parseString(AUTHENTICATOR).getAsJsonObject());
+        enter(phone, family.letter().text());
+        press(phone, "Maak een passkey");
+        read(phone, "U kunt terugkomen met uw passkey");
+
+        dropStorage(phone);
+        press(phone, "Gebruik mijn passkey", "Nee, stop de oude telefoon");
+        keepCode(phone);
+        dropStorage(phone);
+        press(phone, "Gebruik mijn passkey", "Ja, dezelfde telefoon");
+        read(phone, "Kosten terugvragen");
+    }
+}
