@@ -25,6 +25,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
@@ -35,8 +36,10 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -67,6 +70,9 @@ import org.tallystick.examples.municipality.families.FamilyOperations.RightStory
 import org.tallystick.examples.municipality.families.FamilyOperations.RightView;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.RequestsOf;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -217,10 +223,12 @@ class FamiliesIT {
     @Test
     void aFamilyIsErasedAfterACallOffPeriodWithAReceiptAndGetsNoSecondRight() {
         refused("StillRunning", new EraseFamily(family.id()));
+        List<Hash> sent = requestAndQuestionThatAreDealtWith();
         Desk.erase(TOWN, family.id());
         refused("BeingErased", new LiftBlock(right));
         TOWN.carryOut(new CallOffErasure(view().erasure().orElseThrow()));
-        assertThat(view().erasure()).isEmpty();
+        assertThat(TOWN.officer(0).call(new ListErasures(Optional.empty())).subList(0, 2))
+                .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
 
         Desk.erase(TOWN, family.id());
         long number = view().erasure().orElseThrow();
@@ -232,6 +240,10 @@ class FamiliesIT {
                         .missing()
                         .isEmpty());
         refused("NotFound", new ShowFamily(family.id()));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> sent.stream()
+                        .allMatch(id ->
+                                TOWN.officer(0).call(new ShowChange(id, 1)).visibility() == Visibility.ERASED));
         refused("TooLateToCallOff", new CallOffErasure(number));
         assertThat(TOWN.officer(0).call(new FindFamilies(child.bsn()))).isEmpty();
         assertThat(TOWN.officer(0).call(new ShowChange(family.id(), 1)).visibility())
@@ -256,6 +268,26 @@ class FamiliesIT {
         assertThat(TOWN.officer(0).call(new ShowOrder(longer.draftOrder())).totals())
                 .extracting(CallTotal::name)
                 .contains("KeepUntil");
+    }
+
+    /** Each stands in the way of erasure while it is open. */
+    private List<Hash> requestAndQuestionThatAreDealtWith() {
+        Scheme bills = SchemeDesk.create(TOWN, SchemeDesk.bills("Gezinnen school"));
+        TOWN.carryOut(new GrantRight(family.id(), child.bsn(), bills, Optional.empty()));
+        Phone phone = Phone.activate(TOWN, family.letter());
+        phone.ask("A private matter");
+        Hash claim = phone.claim(child.rightIn(bills), Expense.OTHER, 700).id();
+        Desk.block(TOWN, family.id());
+        assertThat(obstacles()).contains("StillOwed", "StillOpen");
+        Caseworker.decline(TOWN, "Moved away", claim);
+        refused("StillOpen", new EraseFamily(family.id()));
+        Hash question = TOWN.officer(0)
+                .call(new RequestsOf(family.id()))
+                .questions()
+                .get(0)
+                .id();
+        TOWN.officer(0).call(new AnswerQuestion(question, "Goodbye"));
+        return List.of(claim, question);
     }
 
     private static VerificationResult.Verified verified(Blob proof) {
