@@ -154,7 +154,7 @@ class TownTillIT extends TownBrowser {
     }
 
     private void shopKeepsItsBooks() throws IOException {
-        press(till, "Receipt|Kassabon");
+        press(till, "Sales|Verkopen", "Sale 1|Verkoop 1");
         type(till, "amount", "9.5");
         press(till, "Give back|Geef terug");
         look(till, "Give no cash|Geef geen contant geld", "till-receipt");
@@ -211,7 +211,9 @@ class TownTillIT extends TownBrowser {
         Page second = open("till/paper?code=" + shopCode.text());
         type(second, "codes", coupons.get(1).text() + " 7,50");
         press(second, "Voer in");
-        look(second, "Betaald", "till-paper");
+        second.waitForSelector("main .badge");
+        look(second, "binnen een week", "till-paper");
+        Patience.await("the paper list", () -> paid() == 750);
         till.reload();
         till.context().setOffline(false);
         read(till, "Meld aan de gemeente");
@@ -224,12 +226,15 @@ class TownTillIT extends TownBrowser {
         phone.context().setOffline(false);
         press(phone, "Trek deze code in");
         read(phone, "heeft deze code al gebruikt");
-        assertThat(town.query(new RightOf(resident.right(scheme)))
-                        .orElseThrow()
-                        .budget()
-                        .paid()
-                        .units())
-                .isEqualTo(2_950);
+        assertThat(paid()).isEqualTo(2_950);
+    }
+
+    private long paid() {
+        return town.query(new RightOf(resident.right(scheme)))
+                .orElseThrow()
+                .budget()
+                .paid()
+                .units();
     }
 
     /** As a hand scanner would. */
@@ -271,7 +276,7 @@ class TownTillIT extends TownBrowser {
         charge(till, "11");
         look(till, "At most 10 visits", "till-pin");
         charge(till, "1");
-        read(till, "Paid: 1 visit");
+        read(till, ": 1 visit");
         Till again = new Till(town, shopCode.key(""), Trade.SPORT);
         Patience.await("a payment that is held", () -> isHeld(again, card));
 

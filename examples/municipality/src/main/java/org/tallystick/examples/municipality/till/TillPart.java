@@ -1,7 +1,11 @@
 package org.tallystick.examples.municipality.till;
 
+import java.time.Duration;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
+import org.tallystick.contracts.entitlement.PaymentRecords.Due;
+import org.tallystick.contracts.entitlement.PaymentRecords.WrongBooking;
+import org.tallystick.contracts.entitlement.PayoutRecords.NotOpen;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.till.SalesOperations.DayTotals;
 import org.tallystick.examples.municipality.till.SalesOperations.HeldPayments;
@@ -14,6 +18,8 @@ import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
 public final class TillPart {
     private static final String PAYMENTS = "ledger_entitlement_payments";
 
+    private static final Duration KEEPER_PAUSE = Duration.ofSeconds(2);
+
     private TillPart() {}
 
     /** Registers the operations, which only the town's own node has. */
@@ -22,6 +28,12 @@ public final class TillPart {
             return;
         }
         new CheckoutDesk(town).install(application);
+
+        // A sale covers four waiting refunds at most. Any account may do the rest, so another may have been first.
+        application.every(
+                KEEPER_PAUSE,
+                clerk ->
+                        clerk.callEach(town.kit().query(new Due(town.kit().now())), NotOpen.class, WrongBooking.class));
 
         application.index(PAYMENTS, "sale_payee", "sale_serial desc");
         application.index(PAYMENTS, "sale_payee", "sale_day");

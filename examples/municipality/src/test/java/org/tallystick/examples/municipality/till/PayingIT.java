@@ -24,6 +24,7 @@ import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
@@ -34,12 +35,14 @@ import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.PauseScheme;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
@@ -312,5 +315,49 @@ class PayingIT {
         refused("WrongState", sale);
         Shopkeepers.suspend(town, till.client().account());
         refused("Suspended", sale);
+    }
+
+    @Test
+    void theServiceCoversTheRefundsThatOneSaleLeavesWaiting() {
+        Scheme own = SchemeDesk.create(town, SchemeDesk.budget("Vijf keer terug"));
+        Till till = till(Trade.TOYS, own);
+        Customer customer = customer(own);
+        List<PaymentId> sales = Stream.generate(
+                        () -> till.pay(customer.phone(), own, cents(100)).payment())
+                .limit(5)
+                .toList();
+        new Treasury(town).closePeriod(own);
+        sales.forEach(sale -> till.refund(sale, cents(100)));
+
+        till.pay(customer.phone(), own, cents(600));
+
+        Patience.await("the fifth refund", () -> left(customer) == 29_400);
+    }
+
+    @Test
+    void aRefundAfterThePayoutWaitsForCoverAndTheExportMatchesThePayout() {
+        Scheme own = SchemeDesk.create(town, SchemeDesk.budget("Na de uitbetaling"));
+        Till till = till(Trade.CULTURE, own);
+        Customer customer = customer(own);
+        LocalDate first = town.today();
+        PaymentId book = till.pay(customer.phone(), own, cents(3_000)).payment();
+        long period = new Treasury(town).closePeriod(own);
+
+        till.refund(book, cents(1_000));
+        assertThat(till.client().call(new ShowSale(book)).uncovered()).isEqualTo(1_000);
+        till.pay(customer.phone(), own, cents(1_500));
+        assertThat(till.client().call(new ShowSale(book)).uncovered()).isZero();
+
+        assertThat(till.client().call(new ListMovements(first, town.today(), 0)).movements())
+                .extracting(Movement::kind, Movement::number, Movement::cents)
+                .containsExactlyInAnyOrder(
+                        tuple(MovementKind.SALE, 1L, 3_000L),
+                        tuple(MovementKind.PAYOUT, period, -3_000L),
+                        tuple(MovementKind.REFUND, 1L, -1_000L),
+                        tuple(MovementKind.SALE, 2L, 1_500L));
+        assertThat(town.query(new BalanceOf(new Payee(own, till.client().account())))
+                        .payable()
+                        .units())
+                .isEqualTo(500);
     }
 }
