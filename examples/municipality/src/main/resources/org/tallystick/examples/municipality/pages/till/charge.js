@@ -47,16 +47,12 @@ export function chargeCard(option, { autofocus, onEnd }) {
   const fields = [amountField(measure, { autofocus }), option.pinCard && pinField()];
   return card(
     null,
-    most.units === Infinity ? title : spread(title, mostFigure(most)),
+    title,
+    most.units < Infinity && spread(t('charge.atMost'), el('span.figure', quantityText(most))),
     option.offlineUnits !== undefined && note('warn', t(option.coupon ? 'charge.offlineCoupon' : 'charge.offline')),
     form(fields, { label: t('charge.charge'), run: atTill(charge) }),
     hint,
   );
-}
-
-/** @param {Quantity} most */
-function mostFigure(most) {
-  return el('div', el('small', t('charge.atMost')), el('span.figure', quantityText(most)));
 }
 
 function pinField() {
