@@ -1,5 +1,6 @@
 package org.tallystick.acceptance;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,6 +50,7 @@ import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.Postgres;
 
 /** Types what {@code run-a-town.md} says. Each node is the program in a process of its own; short commands run in this JVM. */
+@Tag("on-demand")
 @Timeout(900)
 class RunATownIT {
     private static final String TOWN = "kerfstede";

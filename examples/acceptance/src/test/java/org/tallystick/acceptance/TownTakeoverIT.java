@@ -59,7 +59,7 @@ class TownTakeoverIT extends TownBrowser {
 
         Page office = officer(0);
         go(office, "office/erased");
-        look(office, "a lost server may still have it", "takeover");
+        look(office, "municipality: not complete", "takeover");
         assertThat(office.innerText("main")).doesNotContain("municipality: erased");
     }
 

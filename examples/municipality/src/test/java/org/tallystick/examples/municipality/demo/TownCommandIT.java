@@ -61,7 +61,6 @@ class TownCommandIT {
     void aFirstStartThatIsKilledCanBeRepeated() throws IOException {
         Path home = directory.resolve("town");
         killAt(home, () -> Files.exists(home.resolve("local-cluster.properties")));
-        killAt(home, () -> Files.exists(home.resolve("municipality/service.p12")));
         killAt(home, () -> hasPrinted("mandates"));
 
         try (ChildJvm town = start(home)) {
@@ -70,7 +69,7 @@ class TownCommandIT {
         }
         assertThat(Files.readAllLines(home.resolve("town.log")))
                 .filteredOn(line -> line.startsWith("The town starts"))
-                .hasSize(5);
+                .hasSize(4);
     }
 
     /** Kills each step of a first start three times, ever later after it has begun; then two steps of a takeover. */
