@@ -31,18 +31,9 @@ abstract class TownBrowser extends InBrowser {
 
     private static MadeUpTown shared;
 
-    final MadeUpTown town;
+    final MadeUpTown town = sharedTown();
 
     String language = "en";
-
-    TownBrowser() {
-        this(sharedTown());
-    }
-
-    /** For a test that would spoil the shared town. */
-    TownBrowser(MadeUpTown town) {
-        this.town = town;
-    }
 
     private static synchronized MadeUpTown sharedTown() {
         if (shared == null) {

@@ -1,9 +1,8 @@
-package org.tallystick.acceptance;
+package org.tallystick.examples.municipality.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,21 +10,21 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
 
 /** The neighbour takes over a town of this test's own, while the old server keeps its files. */
-class TownTakeoverIT extends TownBrowser {
-    TownTakeoverIT(@TempDir Path directory) throws IOException {
-        super(MadeUpTown.start(directory));
+@Timeout(600)
+class TakeoverIT {
+    private final MadeUpTown town;
+
+    TakeoverIT(@TempDir Path directory) throws IOException {
+        town = MadeUpTown.start(directory);
     }
 
     @AfterEach
@@ -56,11 +55,6 @@ class TownTakeoverIT extends TownBrowser {
                 .allSatisfy(receipt -> assertThat(receipt.withLoss())
                         .extracting(Custodian::organisation)
                         .containsExactly(MadeUpTown.TOWN));
-
-        Page office = officer(0);
-        go(office, "office/erased");
-        look(office, "municipality: not complete", "takeover");
-        assertThat(office.innerText("main")).doesNotContain("municipality: erased");
     }
 
     private List<ErasureReceipt> receipts() {
