@@ -190,6 +190,14 @@ public interface Dossiers {
      */
     <T> List<Version<T>> lookup(Index<T> index, Object value);
 
+    /**
+     * The current versions that have any of some values, each once and in no order. For many values it is far faster than asking
+     * for each.
+     *
+     * @throws IllegalArgumentException unless the index is unique, which bounds the answer
+     */
+    <T> List<Version<T>> lookupAll(Index<T> index, Collection<?> values);
+
     /** A page of the current versions that have a value, after a position; the first is 0. */
     <T> Page<T> lookup(Index<T> index, Object value, long after, int max);
 

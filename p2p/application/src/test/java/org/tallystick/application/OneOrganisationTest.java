@@ -418,6 +418,16 @@ class OneOrganisationTest {
     }
 
     @Test
+    void manyValuesAreLookedUpTogetherWithoutDrafts() {
+        Hash admitted = admit("7101", "Lies").id();
+        draft("7102", "Mies");
+        club.asTask((kit, clerk) -> assertThat(
+                        kit.dossiers().lookupAll(Club.BY_NUMBER, List.of("7101", "7102", "7103", "7101")))
+                .extracting(Version::id)
+                .containsExactly(admitted));
+    }
+
+    @Test
     void versionsHaveAHistoryAndComeInPages() {
         AccountId from = fixture.account(0, "pager");
         club.asTask((kit, clerk) -> {

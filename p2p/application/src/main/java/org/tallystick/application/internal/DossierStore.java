@@ -2,6 +2,7 @@ package org.tallystick.application.internal;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -110,6 +111,25 @@ record DossierStore(
             throw new IllegalStateException("more than " + MAX_PAGE + " dossiers share a value of " + by.name());
         }
         return page.versions();
+    }
+
+    @Override
+    public <T> List<Version<T>> lookupAll(Index<T> by, Collection<?> values) {
+        catalogue.requireKept(by);
+        if (!by.isUnique()) {
+            throw new IllegalArgumentException("the index " + by.name() + " is not unique");
+        }
+        searchable().catchUp();
+        List<String> terms = values.stream()
+                .map(value -> searchable().terms().ofValue(by, value))
+                .toList();
+        Map<Hash, Version<T>> found = new LinkedHashMap<>();
+        for (TermRow row : searchable().rows(terms)) {
+            if (!found.containsKey(row.dossier())) {
+                inStage(row, Stage.CURRENT, by.type()).ifPresent(version -> found.put(version.id(), shown(version)));
+            }
+        }
+        return List.copyOf(found.values());
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
@@ -23,13 +25,11 @@ import org.tallystick.model.Hash;
  * @param marks one keyed hash of scheme and BSN for each member who had a right. No right follows from it.
  */
 public record ErasedGrants(Scheme scheme, List<Hash> marks) {
-    private static final Index<ErasedGrants> BY_MARK = Index.of(ErasedGrants.class, "mark", ErasedGrants::marks);
     private static final Index<ErasedGrants> BY_SCHEME =
             Index.of(ErasedGrants.class, "scheme", erased -> List.of(erased.scheme()));
 
     /** Guarded, so that the service's key alone can neither add a mark nor take one away. */
-    static final Kind<ErasedGrants> KIND =
-            Kind.of(ErasedGrants.class).guarded().with(BY_MARK).with(BY_SCHEME);
+    static final Kind<ErasedGrants> KIND = Kind.of(ErasedGrants.class).guarded().with(BY_SCHEME);
 
     /** Longer than an order can wait, so that the term never ends in the past. */
     private static final Duration MARGIN = Duration.ofDays(30);
@@ -40,16 +40,25 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
                 members.stream().map(member -> mark(town, member.bsn(), scheme)).toList());
     }
 
-    private static Hash mark(Town town, String bsn, Scheme scheme) {
+    static Hash mark(Town town, String bsn, Scheme scheme) {
         return town.kit().secret("erased grant " + bsn + " " + scheme.name());
     }
 
-    static boolean existIn(Town town, Scheme scheme) {
-        return !town.dossiers().lookup(BY_SCHEME, scheme, 0, 1).versions().isEmpty();
+    static Set<Hash> marksIn(Town town, Scheme scheme) {
+        return allIn(town, scheme).stream()
+                .flatMap(version -> version.value().marks().stream())
+                .collect(Collectors.toSet());
     }
 
-    static boolean include(Town town, String bsn, Scheme scheme) {
-        return !town.dossiers().lookup(BY_MARK, mark(town, bsn, scheme)).isEmpty();
+    private static List<Version<ErasedGrants>> allIn(Town town, Scheme scheme) {
+        List<Version<ErasedGrants>> all = new ArrayList<>();
+        Optional<Long> next = Optional.of(0L);
+        while (next.isPresent()) {
+            Dossiers.Page<ErasedGrants> page = town.dossiers().lookup(BY_SCHEME, scheme, next.get(), Dossiers.MAX_PAGE);
+            all.addAll(page.versions());
+            next = page.next();
+        }
+        return all;
     }
 
     /** The call after which the holders erase a version by themselves, soon after its scheme's end. */
@@ -59,13 +68,8 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
 
     /** The steps that keep all marks of a scheme whose end moves. */
     public static List<Step> extension(Town town, Scheme scheme, Instant endOfScheme) {
-        List<Step> steps = new ArrayList<>();
-        Optional<Long> next = Optional.of(0L);
-        while (next.isPresent()) {
-            Dossiers.Page<ErasedGrants> page = town.dossiers().lookup(BY_SCHEME, scheme, next.get(), Dossiers.MAX_PAGE);
-            page.versions().forEach(version -> steps.add(Step.of(keepUntil(version, endOfScheme))));
-            next = page.next();
-        }
-        return steps;
+        return allIn(town, scheme).stream()
+                .map(version -> Step.of(keepUntil(version, endOfScheme)))
+                .toList();
     }
 }

@@ -66,14 +66,14 @@ public final class FamiliesPart {
                 InspectList.class,
                 Town.OFFICERS,
                 (asked, request) -> ListColumns.layout(ListColumns.sheetsOf(asked.file()), asked.sheet()));
-        operations.read(
+        operations.write(
                 PreviewList.class, Town.OFFICERS, (asked, request) -> new ListImport(town, asked.upload()).preview());
         operations.write(ImportList.class, Town.OFFICERS, (wish, request) -> {
             ListImport list = new ListImport(town, wish.upload());
             return request.prepare(
                     list.changesAccounts() ? orders.importingAccounts : orders.importing, list.steps(request));
         });
-        operations.read(
+        operations.write(
                 PreviewUndo.class,
                 Town.OFFICERS,
                 (asked, request) -> undo(town, orders, asked.order()).preview());

@@ -30,11 +30,13 @@ final class ListImport {
     /** Bounds the drafts that one request files, and what one approver has to judge. */
     static final int MAX_FAMILIES_PER_ORDER = 2_500;
 
+    private static final int FAMILIES_PER_LOOKUP = 250;
+
     private final Town town;
     private final List<SchemeView> schemes;
     private final List<Remark> remarks;
     private final List<FamilyComparison> work = new ArrayList<>();
-    private int postponed;
+    private final int postponed;
     private int alreadyIssued;
 
     ListImport(Town town, Upload upload) throws IOException {
@@ -43,14 +45,20 @@ final class ListImport {
         LocalDate today = town.today();
         FamilyList list = ListColumns.read(upload, today);
         this.remarks = new ArrayList<>(list.remarks());
-        Register register = new TownRegister(town);
-        for (List<ListedPerson> people : list.families()) {
-            if (work.size() == MAX_FAMILIES_PER_ORDER) {
-                postponed++;
-            } else {
-                add(new FamilyComparison(register, schemes, today, people));
+        TownRegister register = new TownRegister(town);
+        List<List<ListedPerson>> families = list.families();
+        int compared = 0;
+        while (compared < families.size() && work.size() < MAX_FAMILIES_PER_ORDER) {
+            if (compared % FAMILIES_PER_LOOKUP == 0) {
+                register.load(
+                        families.subList(compared, Math.min(families.size(), compared + FAMILIES_PER_LOOKUP)).stream()
+                                .flatMap(List::stream)
+                                .toList());
             }
+            add(new FamilyComparison(register, schemes, today, families.get(compared)));
+            compared++;
         }
+        postponed = families.size() - compared;
         remarks.sort(Comparator.comparing(Remark::line));
     }
 

@@ -41,8 +41,11 @@ public final class ListOperations {
     public record ListLayout(
             List<String> sheets, int sheet, List<Line> lines, ColumnMapping mapping, List<String> required) {}
 
-    /** Says what a list would do, and changes nothing. */
-    public record PreviewList(Upload upload) implements Operation.Read<ListPreview> {}
+    /**
+     * Says what a list would do, and changes nothing. It is a write because it can outlast the gateway's timeout: a write that is
+     * sent again joins the one that runs.
+     */
+    public record PreviewList(Upload upload) implements Operation.Write<ListPreview> {}
 
     /** Prepares one order for what a list adds or changes. Repeating or resuming a list is the same as uploading it. */
     public record ImportList(Upload upload) implements Operation.Write<Draft> {}
@@ -93,8 +96,8 @@ public final class ListOperations {
     public record Remark(
             int line, String clientNumber, String name, Finding finding, String detail, boolean isLeftOut) {}
 
-    /** Says what undoing a list would do, and changes nothing. */
-    public record PreviewUndo(Hash order) implements Operation.Read<UndoPreview> {}
+    /** Says what undoing a list would do, and changes nothing. A write, as {@link PreviewList} is. */
+    public record PreviewUndo(Hash order) implements Operation.Write<UndoPreview> {}
 
     /** Prepares the order that undoes a list, as far as nothing was spent or changed since. */
     public record UndoList(Hash order) implements Operation.Write<Draft> {}

@@ -1,8 +1,11 @@
 package org.tallystick.examples.municipality.families;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
@@ -14,24 +17,47 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** The {@link Register} of the dossiers and the ledger, for one request. */
 final class TownRegister implements Register {
     private final Town town;
-    private final Map<Scheme, Boolean> hasErasedGrants = new HashMap<>();
+    private final Map<Scheme, Set<Hash>> erasedMarks = new HashMap<>();
+    private final Map<String, Version<Household>> byNumber = new HashMap<>();
+    private final Map<String, Version<Household>> byMember = new HashMap<>();
 
     TownRegister(Town town) {
         this.town = town;
     }
 
+    /** Looks up the client numbers and BSNs of some lines together. Only these can then be asked for. */
+    void load(List<ListedPerson> people) {
+        Dossiers dossiers = town.dossiers();
+        byNumber.clear();
+        byMember.clear();
+        List<String> numbers =
+                people.stream().map(ListedPerson::clientNumber).distinct().toList();
+        dossiers.lookupAll(Household.BY_CLIENT_NUMBER, numbers).forEach(this::remember);
+        List<String> others = people.stream()
+                .map(ListedPerson::bsn)
+                .filter(bsn -> !byMember.containsKey(bsn))
+                .toList();
+        dossiers.lookupAll(Household.BY_BSN, others).forEach(this::remember);
+    }
+
+    private void remember(Version<Household> version) {
+        byNumber.put(version.value().clientNumber(), version);
+        version.value().members().forEach(member -> byMember.put(member.bsn(), version));
+    }
+
     @Override
     public Optional<Version<Household>> byClientNumber(String number) {
-        return town.households().byClientNumber(number);
+        return Optional.ofNullable(byNumber.get(number));
     }
 
     @Override
     public Optional<Version<Household>> byBsn(String bsn) {
-        return town.households().byBsn(bsn);
+        return Optional.ofNullable(byMember.get(bsn));
     }
 
     @Override
@@ -60,8 +86,8 @@ final class TownRegister implements Register {
     }
 
     private boolean wasErased(String bsn, Scheme scheme) {
-        return hasErasedGrants.computeIfAbsent(scheme, asked -> ErasedGrants.existIn(town, asked))
-                && ErasedGrants.include(town, bsn, scheme);
+        Set<Hash> marks = erasedMarks.computeIfAbsent(scheme, asked -> ErasedGrants.marksIn(town, asked));
+        return !marks.isEmpty() && marks.contains(ErasedGrants.mark(town, bsn, scheme));
     }
 
     @Override

@@ -17,7 +17,7 @@ import {
   showStep,
 } from '../kit/kit.js';
 import { columnsPart } from './columns.js';
-import { schemeBoxes, tickedSchemes } from './parts.js';
+import { schemeBoxes, tickedSchemes, writePatiently } from './parts.js';
 import { previewCard } from './preview.js';
 import { t } from './texts.js';
 import { earlierLists } from './undo.js';
@@ -111,7 +111,7 @@ function checkStep(file, layout, sheetChoice, schemes, ticked) {
     if (missing) {
       return columns.complaintAbout(missing);
     }
-    showStep(preview, previewCard(await read('PreviewList', { upload }), upload, schemes));
+    showStep(preview, previewCard(await writePatiently('PreviewList', { upload }), upload, schemes));
     return null;
   };
   const check = form([columns.element, schemeBoxes(schemes, ticked)], { label: t('list.check'), run });

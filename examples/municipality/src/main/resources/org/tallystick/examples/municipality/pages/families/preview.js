@@ -17,9 +17,8 @@ import {
   pathTo,
   redraw,
   waitsForColleague,
-  write,
 } from '../kit/kit.js';
-import { titleOf } from './parts.js';
+import { titleOf, writePatiently } from './parts.js';
 import { t } from './texts.js';
 
 /** @typedef {{line: number, clientNumber: string, name: string}} AboutLine */
@@ -142,7 +141,7 @@ function changesTable(name, changes) {
  */
 function askForm(upload, changesAccounts) {
   const run = async () => {
-    const draft = await write('ImportList', { upload });
+    const draft = await writePatiently('ImportList', { upload });
     await redraw(isWaitingOrder(draft) && waitsForColleague(), pathTo('office/order', { id: draft.draftOrder }));
   };
   return form([changesAccounts && confirmation(t('preview.confirmAccounts')), el('p.soft', t('preview.takesTime'))], {

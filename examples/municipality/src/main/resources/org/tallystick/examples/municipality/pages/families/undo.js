@@ -16,10 +16,12 @@ import {
   note,
   pathTo,
   read,
-  saveAndRedraw,
+  redraw,
   spread,
+  waitsForColleague,
 } from '../kit/kit.js';
 import { stateBadge } from '../kit/oversight/parts.js';
+import { writePatiently } from './parts.js';
 import { t } from './texts.js';
 
 /** @typedef {'SPENT' | 'RAISED' | 'CHANGED' | 'ENDED'} Hindrance */
@@ -59,8 +61,11 @@ function listLine(summary) {
  */
 export async function drawUndo({ id: order }) {
   /** @type {{rights: number, cents: number, families: number, remnants: Remnant[]}} */
-  const { rights, cents, families, remnants } = await read('PreviewUndo', { order });
-  const ask = { label: t('undo.ask'), run: () => saveAndRedraw('UndoList', { order }, undefined, 'office/list') };
+  const { rights, cents, families, remnants } = await writePatiently('PreviewUndo', { order });
+  const run = async () => {
+    await writePatiently('UndoList', { order });
+    await redraw(waitsForColleague(), 'office/list');
+  };
   return card(
     null,
     el('p', t('undo.explained')),
@@ -70,7 +75,9 @@ export async function drawUndo({ id: order }) {
       [t('undo.families'), formatNumber(families)],
     ),
     remnants.length > 0 && [el('h2', t('undo.remnants')), remnantsTable(remnants)],
-    rights + families > 0 ? form(confirmation(t('undo.confirm')), ask) : note('warn', t('undo.nothing')),
+    rights + families > 0
+      ? form(confirmation(t('undo.confirm')), { label: t('undo.ask'), run })
+      : note('warn', t('undo.nothing')),
   );
 }
 
