@@ -2,6 +2,7 @@
 /** @import { Screen } from '../kit/router.js' */
 import { oversightScreens } from '../kit/oversight.js';
 import { audit as letters } from '../letters/screens.js';
+import { audit as payouts } from '../payouts/screens.js';
 import { audit as requests } from '../requests/screens.js';
 import '../roles/order-texts.js';
 
@@ -11,6 +12,7 @@ export * from '../kit/staff.js';
 export const screens = {
   ...letters,
   ...requests,
+  ...payouts,
   '': oversightScreens.approvals,
   order: oversightScreens.order,
   journal: oversightScreens.journal,

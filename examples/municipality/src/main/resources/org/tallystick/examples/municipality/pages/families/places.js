@@ -3,6 +3,7 @@
 /** @import { Address, Quantity } from '../common/town.js' */
 import { familyPart as letters } from '../letters/screens.js';
 import { memberPart as paper } from '../paper/screens.js';
+import { familyPart as payouts } from '../payouts/screens.js';
 import { familyPart as requests } from '../requests/screens.js';
 
 /**
@@ -35,7 +36,7 @@ import { familyPart as requests } from '../requests/screens.js';
  */
 
 /** @type {((family: Family) => Child | Promise<Child>)[]} each is a card below the family's details */
-export const householdParts = [letters, requests];
+export const householdParts = [payouts, letters, requests];
 
 /** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each stands below a member's rights */
 export const memberParts = [paper];

@@ -3,6 +3,7 @@
 import { t as common } from '../common/texts.js';
 import { installForOfflineUse } from '../kit/kit.js';
 import { drawOwnPaper } from '../paper/own-paper.js';
+import { holder as payouts } from '../payouts/screens.js';
 import { questionsCard } from '../requests/questions.js';
 import { placeCards } from '../shops/places.js';
 import { holder as paying } from '../till/holder-screens.js';
@@ -53,6 +54,7 @@ export const screens = {
   '': { tab: t('credit.tab'), title: t('credit.title'), draw: drawCredit },
   shops: { tab: t('places.tab'), title: t('places.title'), draw: drawPlaces },
   spent: { tab: t('spent.tab'), title: t('spent.title'), draw: drawSpent },
+  ...payouts,
   help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
   paper: { under: 'spent', title: t('spent.allPaper'), draw: drawOwnPaper },
   costs: { under: '', title: t('costs.title'), draw: drawCosts },

@@ -1,8 +1,42 @@
 // The screens that this folder adds to a role.
+/** @import { Child } from '../../parts.js' */
+/** @import { Family } from '../families/places.js' */
 /** @import { Screen } from '../kit/router.js' */
+import { card, disclosure, el, form, inputField, saveAndRedraw } from '../kit/kit.js';
+import { drawAuditedPayouts, drawPayouts } from './overview.js';
+import { drawOwnPayouts } from './own.js';
+import { drawPeriod } from './periods.js';
+import { t } from './texts.js';
+
+const period = { under: 'payouts', title: t('period.title'), draw: drawPeriod };
 
 /** @type {Record<string, Screen>} */
-export const office = {};
+export const office = { payouts: { tab: t('bank.title'), title: t('bank.title'), draw: drawPayouts }, period };
 
 /** @type {Record<string, Screen>} */
-export const till = {};
+export const audit = {
+  payouts: { tab: t('bank.audited'), title: t('bank.audited'), draw: drawAuditedPayouts },
+  period,
+};
+
+/** @type {Record<string, Screen>} */
+export const till = { payouts: { tab: t('own.tab'), title: t('own.title'), draw: drawOwnPayouts } };
+
+/** @type {Record<string, Screen>} */
+export const holder = { bank: { tab: t('own.tab'), title: t('own.title'), draw: drawOwnPayouts } };
+
+/**
+ * The form on a family's screen that changes its account.
+ * @param {Family} family
+ * @returns {Child}
+ */
+export function familyPart({ id, iban, accountHolder, parents }) {
+  const fields = [
+    el('p.soft', t('familyAccount.explained')),
+    inputField(t('familyAccount.holder'), 'holder', { value: accountHolder ?? parents[0].name, maxlength: 70 }),
+    inputField(t('familyAccount.iban'), 'iban', { value: iban ?? '', maxlength: 50 }),
+  ];
+  /** @param {Record<string, string>} values */
+  const run = (values) => saveAndRedraw('ChangeFamilyAccount', { household: id, ...values });
+  return card(null, disclosure(t('familyAccount.title'), form(fields, { label: t('bank.askApproval'), run })));
+}

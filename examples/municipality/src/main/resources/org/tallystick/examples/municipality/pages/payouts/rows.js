@@ -1,0 +1,92 @@
+// What the screens of this folder share: the JSON of payouts, and how it is shown.
+/** @import { Child } from '../../parts.js' */
+/** @import { Column } from '../kit/kit.js' */
+/** @import { SignedBy } from '../kit/orders.js' */
+import { badge, download, el, formatMoment, fromBase64, moneyColumn } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @typedef {{isShop: boolean, name: string, iban: string, holder: string}} Creditor */
+/** @typedef {{scheme: {name: string}, account: string}} Payee */
+/** @typedef {'ORDERED' | 'DEBITED' | 'RETURNED' | 'REJECTED'} Settlement */
+/** @typedef {{period: number, closed: string, payouts: number, cents: number, open: number, undone: number}} Period */
+
+/**
+ * As `PayoutOperations.Owed`.
+ * @typedef {{payee: Payee, title: string, creditor: Creditor, payable: number, repayable: number, hold?: string}} Owed
+ */
+
+/**
+ * As `PayoutOperations.PayoutRow`.
+ * @typedef {object} Payout
+ * @property {{period: number, payee: Payee}} id
+ * @property {string} title
+ * @property {string} reference
+ * @property {Creditor} creditor
+ * @property {number} cents
+ * @property {Settlement} settlement
+ * @property {string[]} cautions
+ */
+
+const TONES = { ORDERED: 'warn', DEBITED: 'good', RETURNED: 'bad', REJECTED: 'bad' };
+
+/**
+ * @param {string} iban
+ * @returns {string} in groups of four
+ */
+export function printedIban(iban) {
+  return iban.replace(/(.{4})(?=.)/g, '$1 ');
+}
+
+/**
+ * @param {Creditor} creditor
+ * @returns {string}
+ */
+export function nameOf({ name, isShop }) {
+  return name || (isShop ? t('payee.someShop') : t('payee.someFamily'));
+}
+
+/**
+ * @param {SignedBy | undefined} signed
+ * @returns {string}
+ */
+export function signatory(signed) {
+  return signed ? `${signed.staff.name}, ${formatMoment(signed.at)}` : '';
+}
+
+/**
+ * @param {Settlement} settlement
+ * @returns {HTMLElement}
+ */
+export function settlementBadge(settlement) {
+  return badge(TONES[settlement], t(`settlement.${settlement}`));
+}
+
+/**
+ * Payee, scheme, account and amount.
+ * @template {{creditor: Creditor, title: string}} Row
+ * @param {(row: Row) => number} centsOf
+ * @returns {Column<Row>[]}
+ */
+export function payeeColumns(centsOf) {
+  return [
+    { title: t('payee.name'), value: ({ creditor }) => nameOf(creditor) },
+    { title: t('payee.scheme'), value: ({ title }) => title },
+    { title: t('payee.account'), value: ({ creditor }) => creditor.iban, show: ({ creditor }) => account(creditor) },
+    moneyColumn(t('payee.amount'), centsOf),
+  ];
+}
+
+/** @param {Creditor} creditor */
+function account({ iban, holder, name }) {
+  return [el('span.iban', printedIban(iban)), holder !== name && el('small.holder', holder)];
+}
+
+/**
+ * Lets the browser save a `PayoutOperations.Download`.
+ * @param {{name: string, content: string}} file
+ * @returns {Child}
+ */
+export function save({ name, content }) {
+  download(name, fromBase64(content));
+  return t('bank.saved', { name });
+}

@@ -1,0 +1,34 @@
+package org.tallystick.examples.municipality.payouts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.bank.Reconciliation.Booking;
+import org.tallystick.application.bank.Reconciliation.Conclusion;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.model.Hash;
+
+class BankTaskTest {
+    private static BankTask task(String matter, String code) {
+        return new BankTask(
+                matter, Hash.ZERO, "", Optional.empty(), Optional.empty(), new Booking("", ""), "", code, true);
+    }
+
+    @Test
+    void theRefusalOfASecondCopyAsksForNoBooking() {
+        assertThat(task(BankTask.FILE_REJECTED, "AM04").asksFor()).contains(Settlement.REJECTED);
+        assertThat(task(BankTask.FILE_REJECTED, "DU01").asksFor()).isEmpty();
+        assertThat(task(BankTask.REJECTED, "AM05").asksFor()).isEmpty();
+        assertThat(task("RETURNED", "AC04").asksFor()).contains(Settlement.RETURNED);
+        assertThat(task("RETURNED_TWICE", "AC04").asksFor()).isEmpty();
+    }
+
+    @Test
+    void oneOfficerClosesOnlyWhatConcernsNoMoney() {
+        assertThat(Stream.of(Conclusion.values())
+                        .filter(matter -> !task(matter.name(), "").needsTwo()))
+                .containsExactly(Conclusion.OTHER_ACCOUNT, Conclusion.PAGES_MISSING);
+    }
+}
