@@ -151,7 +151,8 @@ final class PaperOrders {
         boolean areFresh = keys.stream()
                 .allMatch(key -> key.statement().medium() == medium
                         && key.statement().validUntil().isAfter(lastRun)
-                        && town.kit().query(new CardOf(key.signer())).isEmpty());
+                        && town.kit().isSigned(key, IssueCoupon.class)
+&& town.kit().query(new CardOf(key.signer())).isEmpty());
         Operation.require(
                 areFresh && keys.stream().map(Signed::signer).distinct().count() == keys.size(), "BadPaperKey");
     }

@@ -17,6 +17,9 @@ import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
 
 /** Registers the {@link PaperOperations}. One person can block paper; making it takes two. */
 public final class PaperPart {
+    /** The service pays for each try, so one shop gets no more. */
+    private static final int PINS_A_MINUTE = 600;
+
     private PaperPart() {}
 
     /** Registers its kinds of order at both nodes, and the operations that belong to this one. */
@@ -44,6 +47,6 @@ public final class PaperPart {
                         .toList());
         application.read(ListPinLetters.class, Town.OFFICERS, (asked, request) -> pins.due(request));
         application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
-        application.write(CheckPin.class, town.shops(), pins::check);
+        application.write(CheckPin.class, town.shops().eachAtMost(PINS_A_MINUTE), pins::check);
     }
 }

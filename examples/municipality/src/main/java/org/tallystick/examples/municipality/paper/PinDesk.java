@@ -27,7 +27,6 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
-import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Beneficiary;
@@ -147,16 +146,7 @@ record PinDesk(Town town) {
         boolean isForNow = pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
         Operation.require(
                 pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "BadCardPass");
-        byte[] message = codec().message(town.kit().ledger().chainId(), pass, signed.signer())
-                .toArray();
-        Operation.require(
-                signed.signatures().stream()
-                        .filter(signature -> AccountCodec.idOf(signature.key()).equals(signed.signer()))
-                        .limit(1)
-                        .anyMatch(signature -> SignatureProvider.PORTABLE
-                                .verifier()
-                                .verify(signature.key(), message, signature.signature())),
-                "WrongSignature");
+        Operation.require(town.kit().isSigned(signed, Pay.class), "WrongSignature");
         town.kit().query(new ScanOf(signed.signer(), shop, now)); // reverts unless the card can pay here
         return town.kit()
                 .query(new CardOf(signed.signer()))

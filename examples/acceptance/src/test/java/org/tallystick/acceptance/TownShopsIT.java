@@ -1,0 +1,155 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+
+
+/** The screens for shops and for paper. */
+class TownShopsIT extends TownBrowser {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nl", "en"})
+    void aShopRegistersIsAdmittedAndSeesWhatTheOfficeDoes(String spoken) throws IOException {
+        speak(spoken);
+        String name = text("Cycles Vermeer|Tweewielers Bos");
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget(text("Bicycle plan|Fietsplan")));
+        ShopDetails real = Shopkeepers.details(name, Trade.CLOTHES);
+        Shopkeepers.admitted(town, real, scheme);
+
+        Page till = open("till");
+        String code = register(till, name + " B.V.", real.chamberNumber());
+        String account = AccountCodec.idOf(PrintedCode.parse(code).orElseThrow().key("").publicKey()).hash().toHex();
+
+        Page desk = officer(0);
+        go(desk, "office/shops");
+        press(desk, "Make an invitation|Uitnodiging maken");
+        look(desk, "Code of the invitation|Code van de uitnodiging", "shops-list");
+        go(desk, "office/shop?account=" + account);
+        look(desk, "Another shop has nearly this name|Een andere winkel heet bijna net zo", "shops-admit");
+        askApproval(desk, "Ask for approval|Goedkeuring vragen");
+
+        go(desk, "office/shop?account=" + account);
+        press(desk, "Change the details|Gegevens wijzigen");
+        type(desk, "iban", Shopkeepers.iban("6660000002"));
+        Summary change = askApproval(desk, "Ask for approval|Goedkeuring vragen");
+        press(desk, "Suspend now|Nu schorsen");
+        look(desk, "The shop is suspended.|De winkel is geschorst.", "shops-file");
+        go(desk, "office/order?id=" + change.order().toHex());
+        look(desk, "Call the shop on a number|Bel de winkel op een bekend nummer", "shops-order");
+
+        Page second = open("till");
+        type(second, "code", code);
+        press(second, "Open the till|Kassa openen");
+        read(second, "Your details have been changed.|Uw gegevens zijn gewijzigd.");
+        go(second, "till/shop");
+        press(second, "Stop taking part|Niet meer meedoen");
+        read(second, "Has left|Is gestopt");
+        look(second, "Your shop is suspended.|Uw winkel is geschorst.", "shops-own");
+    }
+
+    /** Returns the shop's code. */
+    private String register(Page till, String name, String chamberNumber) throws IOException {
+        Map.of("name", name, "street", "Kade", "number", "7", "postcode", "9999kd", "place", "Kerfstede",
+                        "chamberNumber", chamberNumber, "accountHolder", name, "iban", "TR61 0000 1000 0000 0000 0000 01")
+                .forEach((field, value) -> type(till, field, value));
+        String code = codesOn(till).get(0);
+        tick(till, "noted");
+        press(till, "Register|Aanmelden");
+        look(till, "We cannot pay to this country.|Naar dit land kunnen wij niet betalen.", "shops-register");
+        type(till, "iban", Shopkeepers.iban("55" + chamberNumber));
+        press(till, "Register|Aanmelden");
+        look(till, "Two of our staff check|Twee medewerkers controleren", "shops-wait");
+        return code;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nl", "en"})
+    void paperIsPrintedReadByAScannerAndPays(String spoken) throws Exception {
+        speak(spoken);
+        String title = text("Child package|Kindpakket op papier");
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget(title));
+        PrivateKey shop = Shopkeepers.admitted(town, Shopkeepers.details(text("The Toy Box|Speelgoed De Bal"), Trade.TOYS), scheme);
+        Till till = new Till(town, shop, Trade.TOYS);
+        Resident resident = Residents.household(town, scheme);
+        String person = "office/member-paper?family=" + resident.id().toHex() + "&right=" + resident.right(scheme).hash().toHex();
+
+        Page desk = officer(0);
+        go(desk, person);
+        press(desk, "Coupons for .*|Bonnen voor .*");
+        askApproval(desk, "Make coupons|Bonnen maken");
+        List<PrintedCode> coupons = scanPrinted(desk, "coupons");
+        assertThat(coupons).hasSize(3);
+        till.book(PaperDesk.couponSale(town, coupons.get(0), AccountCodec.idOf(shop.publicKey()), Trade.TOYS, Quantity.cents(1_995)));
+
+        go(desk, person);
+        press(desk, "A card with a PIN|Een pas met pincode");
+        look(desk, "Reverse the payment|Betaling terugdraaien", "paper-member");
+        Summary order = askApproval(desk, "Make the card|Pas maken");
+        PrintedCode card = scanPrinted(desk, "card").get(0);
+
+        Page colleague = officer(1);
+        go(colleague, "office/paper");
+        look(colleague, "PIN letter follows|Pinbrief volgt", "paper-office");
+        press(colleague, "Show the letter, once|Brief eenmalig tonen");
+        look(colleague, "The PIN of your card|De pincode van uw pas", "paper-pin");
+        print(colleague, "pin");
+        PinCard working = new PinCard(card, order.order(), codesOn(colleague).get(0));
+        till.book(PaperDesk.cardSale(town, working, scheme, shop, Trade.TOYS, Quantity.cents(4_000)));
+    }
+
+    private Summary askApproval(Page page, String button) {
+        press(page, button);
+        read(page, "This waits for a colleague.|Dit wacht op een collega.");
+        Summary order = approveLatest();
+        assertThat(order.failed()).isZero();
+        return order;
+    }
+
+    /** Prints the page, and checks that another program reads exactly its codes from the paper. */
+    private List<PrintedCode> scanPrinted(Page page, String name) throws Exception {
+        look(page, "Print this now.|Druk dit nu af.", "paper-" + name);
+        List<String> codes = codesOn(page);
+        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--nodbus", "--raw", print(page, name))).lines())
+                .containsExactlyInAnyOrderElementsOf(codes);
+        return codes.stream().map(code -> PrintedCode.parse(code).orElseThrow()).toList();
+    }
+
+    /** Returns the picture of the one sheet. */
+    private String print(Page page, String name) throws Exception {
+        Path pdf = directory.resolve(name + ".pdf");
+        page.pdf(new Page.PdfOptions().setPath(pdf).setFormat("A4").setPreferCSSPageSize(true));
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
+        String sheet = Path.of("target", "screenshots", "town-sheet-" + name + "-" + language).toString();
+        Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "100", "-singlefile", pdf.toString(), sheet));
+        return sheet + ".png";
+    }
+
+    private static List<String> codesOn(Page page) {
+        return page.locator(".code").allTextContents().stream().map(code -> code.replace(" ", "")).toList();
+    }
+}
