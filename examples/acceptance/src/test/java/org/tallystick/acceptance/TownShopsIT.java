@@ -120,6 +120,16 @@ class TownShopsIT extends TownBrowser {
         print(colleague, "pin");
         PinCard working = new PinCard(card, order.order(), codesOn(colleague).get(0));
         till.book(PaperDesk.cardSale(town, working, scheme, shop, Trade.TOYS, Quantity.cents(4_000)));
+
+        Page phone = open("holder?code=" + resident.letter().text());
+        press(phone, "Start|Begin");
+        read(phone, "Keep your recovery code|Bewaar uw herstelcode");
+        KEEP
+        go(phone, "holder/paper");
+        press(phone, "Block|Blokkeren");
+        tick(phone, "sure");
+        press(phone, "Block now|Nu blokkeren");
+        look(phone, "It is blocked.|Het is geblokkeerd.", "paper-own");
     }
 
     private Summary askApproval(Page page, String button) {

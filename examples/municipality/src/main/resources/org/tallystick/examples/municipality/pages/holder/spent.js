@@ -104,10 +104,10 @@ function paymentLine(payment) {
 }
 
 /** @param {OwnPaper} paper */
-function paperLine({ card: account, right, member, medium, holds }) {
+function paperLine({ card: account, member, medium, holds }) {
   return [
     spread([t(`paper.${medium}`), el('small', member)], el('b', quantityText(holds))),
-    deedButton(t('spent.paperLost'), right, { _type: 'ReportLost', card: account }),
+    buttons({ label: t('spent.paperLost'), run: () => saveAndRedraw('BlockPaper', { cards: [account] }) }),
     complaintForm({ topic: 'PAPER', card: account }),
   ];
 }

@@ -7,6 +7,7 @@ export default {
   'standing.BLOCKED': 'Blocked',
   'standing.SPENT': 'Used',
   'line.made': '{title}, made on {at:day}',
+  'line.mark': 'No. {mark}',
   'line.by': 'Made by {preparer}, approved by {approver}',
   'line.limits': '{holds} left; at most {daily} a day.',
   'line.sale': 'Paid {amount} at {name} on {at:day}.',

@@ -26,6 +26,7 @@ import {
   waitsForColleague,
   write,
 } from '../kit/kit.js';
+import { couponMark } from './paper-list.js';
 import { t } from './texts.js';
 
 /** @typedef {{id: string, free: Quantity, listed: ListedScheme}} TillRight */
@@ -87,7 +88,11 @@ export function couponForm(right) {
     await write('IssueCoupons', { keys, value });
     const heading = `${listed.offer.title}: ${quantityText(value)}`;
     const terms = t('ticket.coupon', { last: listed.last });
-    show(codes.map((code, index) => printed(heading, code, pictures[index], terms)));
+    show(
+      codes.map((code, index) =>
+        printed(heading, code, pictures[index], [terms, couponMark(keys[index].signer)].join(' ')),
+      ),
+    );
   };
   return form(fields, { label: t('new.makeCoupons'), run });
 }

@@ -7,6 +7,7 @@ export default {
   'standing.BLOCKED': 'Geblokkeerd',
   'standing.SPENT': 'Gebruikt',
   'line.made': '{title}, gemaakt op {at:day}',
+  'line.mark': 'Nr. {mark}',
   'line.by': 'Gemaakt door {preparer}, goedgekeurd door {approver}',
   'line.limits': 'Nog {holds}; hoogstens {daily} per dag.',
   'line.sale': '{amount} betaald bij {name} op {at:day}.',

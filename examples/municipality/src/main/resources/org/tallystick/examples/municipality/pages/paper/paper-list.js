@@ -24,6 +24,17 @@ import { t } from './texts.js';
 
 const TONES = { WORKS: 'good', AWAITS_PIN: 'warn', LOCKED: 'bad', BLOCKED: 'bad', SPENT: 'warn' };
 
+const MARK_LENGTH = 4;
+
+/**
+ * Tells a coupon from others of the same value. It is printed on the coupon, and is no secret.
+ * @param {string} account
+ * @returns {string}
+ */
+export function couponMark(account) {
+  return t('line.mark', { mark: account.slice(0, MARK_LENGTH).toUpperCase() });
+}
+
 /**
  * @param {Paper} paper
  * @returns {boolean} whether it holds credit
@@ -47,7 +58,7 @@ export function paperLine(paper, ...actions) {
       el('b', t(`medium.${medium}`, { value: quantityText(value) })),
       badge(TONES[standing], t(`standing.${standing}`)),
     ),
-    el('p.soft', t('line.made', { title, at })),
+    el('p.soft', t('line.made', { title, at }), medium === 'COUPON' && [' · ', couponMark(paper.card)]),
     order && el('p', link(pathInRole('order', { id: order.order }), t('line.by', signers))),
     limits && el('p', limits),
     sales.map((sale) =>

@@ -125,13 +125,14 @@ export function typedDetails({ name, trade, street, number, postcode, place, cha
  * @returns {HTMLElement}
  */
 export function detailFacts(shop) {
-  return facts(
+  const list = facts(
     [t('field.Business.address'), addressText(shop.address)],
     [t('field.Business.trade'), tradeName(shop.trade)],
     [t('field.Business.chamberNumber'), shop.chamberNumber],
     [t('field.Business.iban'), ibanText(shop.account.iban)],
     [t('field.Business.holder'), shop.account.holder],
   );
+  return el('div.shop-details', list);
 }
 
 /**
