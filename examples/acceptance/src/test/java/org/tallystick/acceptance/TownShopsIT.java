@@ -26,7 +26,6 @@ import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 
-
 /** The screens for shops and for paper. */
 class TownShopsIT extends TownBrowser {
     @TempDir
@@ -43,7 +42,10 @@ class TownShopsIT extends TownBrowser {
 
         Page till = open("till");
         String code = register(till, name + " B.V.", real.chamberNumber());
-        String account = AccountCodec.idOf(PrintedCode.parse(code).orElseThrow().key("").publicKey()).hash().toHex();
+        String account = AccountCodec.idOf(
+                        PrintedCode.parse(code).orElseThrow().key("").publicKey())
+                .hash()
+                .toHex();
 
         Page desk = officer(0);
         go(desk, "office/shops");
@@ -74,8 +76,23 @@ class TownShopsIT extends TownBrowser {
 
     /** Returns the shop's code. */
     private String register(Page till, String name, String chamberNumber) throws IOException {
-        Map.of("name", name, "street", "Kade", "number", "7", "postcode", "9999kd", "place", "Kerfstede",
-                        "chamberNumber", chamberNumber, "accountHolder", name, "iban", "TR61 0000 1000 0000 0000 0000 01")
+        Map.of(
+                        "name",
+                        name,
+                        "street",
+                        "Kade",
+                        "number",
+                        "7",
+                        "postcode",
+                        "9999kd",
+                        "place",
+                        "Kerfstede",
+                        "chamberNumber",
+                        chamberNumber,
+                        "accountHolder",
+                        name,
+                        "iban",
+                        "TR61 0000 1000 0000 0000 0000 01")
                 .forEach((field, value) -> type(till, field, value));
         String code = codesOn(till).get(0);
         tick(till, "noted");
@@ -89,14 +106,16 @@ class TownShopsIT extends TownBrowser {
 
     @ParameterizedTest
     @ValueSource(strings = {"nl", "en"})
-    void paperIsPrintedReadByAScannerAndPays(String spoken) throws Exception {
+    void paperIsPrintedReadByAScannerAndSeenByFamilyAndAuditor(String spoken) throws Exception {
         speak(spoken);
         String title = text("Child package|Kindpakket op papier");
         Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget(title));
-        PrivateKey shop = Shopkeepers.admitted(town, Shopkeepers.details(text("The Toy Box|Speelgoed De Bal"), Trade.TOYS), scheme);
+        PrivateKey shop = Shopkeepers.admitted(
+                town, Shopkeepers.details(text("The Toy Box|Speelgoed De Bal"), Trade.TOYS), scheme);
         Till till = new Till(town, shop, Trade.TOYS);
         Resident resident = Residents.household(town, scheme);
-        String person = "office/member-paper?family=" + resident.id().toHex() + "&right=" + resident.right(scheme).hash().toHex();
+        String person = "office/member-paper?family=" + resident.id().toHex() + "&right="
+                + resident.right(scheme).hash().toHex();
 
         Page desk = officer(0);
         go(desk, person);
@@ -104,7 +123,8 @@ class TownShopsIT extends TownBrowser {
         askApproval(desk, "Make coupons|Bonnen maken");
         List<PrintedCode> coupons = scanPrinted(desk, "coupons");
         assertThat(coupons).hasSize(3);
-        till.book(PaperDesk.couponSale(town, coupons.get(0), AccountCodec.idOf(shop.publicKey()), Trade.TOYS, Quantity.cents(1_995)));
+        till.book(PaperDesk.couponSale(
+                town, coupons.get(0), AccountCodec.idOf(shop.publicKey()), Trade.TOYS, Quantity.cents(1_995)));
 
         go(desk, person);
         press(desk, "A card with a PIN|Een pas met pincode");
@@ -124,12 +144,20 @@ class TownShopsIT extends TownBrowser {
         Page phone = open("holder?code=" + resident.letter().text());
         press(phone, "Start|Begin");
         read(phone, "Keep your recovery code|Bewaar uw herstelcode");
-        KEEP
+        press(phone, "I have kept the code|Ik heb de code bewaard");
+        read(phone, "What you have left|Dit hebt u nog");
         go(phone, "holder/paper");
         press(phone, "Block|Blokkeren");
         tick(phone, "sure");
         press(phone, "Block now|Nu blokkeren");
         look(phone, "It is blocked.|Het is geblokkeerd.", "paper-own");
+
+        Page audit = auditor();
+        go(audit, "audit/paper");
+        look(
+                audit,
+                "Made by Olga Visser, approved by Otto de Wit|Gemaakt door Olga Visser, goedgekeurd door Otto de Wit",
+                "paper-audit");
     }
 
     private Summary askApproval(Page page, String button) {
@@ -144,7 +172,8 @@ class TownShopsIT extends TownBrowser {
     private List<PrintedCode> scanPrinted(Page page, String name) throws Exception {
         look(page, "Print this now.|Druk dit nu af.", "paper-" + name);
         List<String> codes = codesOn(page);
-        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--nodbus", "--raw", print(page, name))).lines())
+        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--nodbus", "--raw", print(page, name)))
+                        .lines())
                 .containsExactlyInAnyOrderElementsOf(codes);
         return codes.stream().map(code -> PrintedCode.parse(code).orElseThrow()).toList();
     }
@@ -154,12 +183,15 @@ class TownShopsIT extends TownBrowser {
         Path pdf = directory.resolve(name + ".pdf");
         page.pdf(new Page.PdfOptions().setPath(pdf).setFormat("A4").setPreferCSSPageSize(true));
         assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
-        String sheet = Path.of("target", "screenshots", "town-sheet-" + name + "-" + language).toString();
+        String sheet = Path.of("target", "screenshots", "town-sheet-" + name + "-" + language)
+                .toString();
         Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "100", "-singlefile", pdf.toString(), sheet));
         return sheet + ".png";
     }
 
     private static List<String> codesOn(Page page) {
-        return page.locator(".code").allTextContents().stream().map(code -> code.replace(" ", "")).toList();
+        return page.locator(".code").allTextContents().stream()
+                .map(code -> code.replace(" ", ""))
+                .toList();
     }
 }

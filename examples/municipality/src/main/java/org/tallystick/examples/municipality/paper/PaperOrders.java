@@ -152,7 +152,7 @@ final class PaperOrders {
                 .allMatch(key -> key.statement().medium() == medium
                         && key.statement().validUntil().isAfter(lastRun)
                         && town.kit().isSigned(key, IssueCoupon.class)
-&& town.kit().query(new CardOf(key.signer())).isEmpty());
+                        && town.kit().query(new CardOf(key.signer())).isEmpty());
         Operation.require(
                 areFresh && keys.stream().map(Signed::signer).distinct().count() == keys.size(), "BadPaperKey");
     }

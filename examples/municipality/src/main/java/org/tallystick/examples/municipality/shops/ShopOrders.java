@@ -98,7 +98,9 @@ final class ShopOrders {
         steps.add(admission
                 .and(town.dossiers().adoption(retired))
                 .and(new MembersContract.RemoveAccount(town.id().name(), lost)));
-        schemesOf(lost).forEach(view -> steps.add(Step.of(town.dossiers().whileCurrent(retired), new Dismiss(view.scheme(), lost))));
+        schemesOf(lost)
+                .forEach(view ->
+                        steps.add(Step.of(town.dossiers().whileCurrent(retired), new Dismiss(view.scheme(), lost))));
         return steps;
     }
 

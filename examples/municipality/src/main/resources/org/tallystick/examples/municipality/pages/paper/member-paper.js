@@ -79,7 +79,7 @@ async function rightsForTills({ rights }) {
  */
 function newPaperForms({ name }, rights, paper) {
   const withEarlierCard = rights.map((right) => {
-    const earlier = paper.find((one) => one.right === right.id && one.medium === 'CARD' && isOpen(one));
+    const earlier = paper.find((piece) => piece.right === right.id && piece.medium === 'CARD' && isOpen(piece));
     return { ...right, free: { ...right.free, units: right.free.units + (earlier?.holds.units ?? 0) } };
   });
   return [

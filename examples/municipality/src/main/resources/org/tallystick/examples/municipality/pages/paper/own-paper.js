@@ -12,7 +12,7 @@ export async function drawOwnPaper() {
   if (members.length === 0) {
     return card(null, el('p', t('own.none')));
   }
-  /** @param {Paper} one */
-  const line = (one) => paperLine(one, blockForm(t('block.one'), [one]));
+  /** @param {Paper} piece */
+  const line = (piece) => paperLine(piece, blockForm(t('block.one'), [piece]));
   return [note('warn', t('own.check')), members.map(({ name, paper }) => card(name, lines(paper.map(line))))];
 }

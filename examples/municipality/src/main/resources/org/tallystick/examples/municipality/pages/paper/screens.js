@@ -34,7 +34,7 @@ export const audit = { paper: { tab: t('trace.tab'), title: t('member.title'), d
 async function traceCard({ offset = '0' }) {
   /** @type {Paper[]} */
   const paper = await read('TracePaper', { offset: Number(offset) });
-  const items = paper.map((one) => paperLine(one));
+  const items = paper.map((piece) => paperLine(piece));
   return card(
     t('trace.title'),
     el('p', t('trace.explained')),
