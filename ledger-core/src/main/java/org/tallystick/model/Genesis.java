@@ -172,11 +172,11 @@ public record Genesis(
     public static final class Builder {
         private final String network;
         private final String engine;
-        private final Instant timestamp;
         private final List<Validator> validators = new ArrayList<>();
         private final List<NodeId> nodes = new ArrayList<>();
         private final List<ContractRef> contracts = new ArrayList<>();
         private final List<GenesisAccount> accounts = new ArrayList<>();
+        private Instant timestamp;
         private boolean openNetwork;
         private Parameters parameters = Parameters.DEFAULT;
         private Governance governance;
@@ -186,6 +186,12 @@ public record Genesis(
             this.network = network;
             this.engine = engine;
             this.timestamp = timestamp;
+        }
+
+        /** Replaces the time at which the ledger begins. */
+        public Builder timestamp(Instant value) {
+            timestamp = Objects.requireNonNull(value);
+            return this;
         }
 
         /** Adds a validator of the first epoch. */

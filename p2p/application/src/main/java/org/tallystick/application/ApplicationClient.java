@@ -46,6 +46,8 @@ import org.tallystick.model.LedgerException;
  */
 public final class ApplicationClient {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
+    private static final ContractCodec INTENTS = new DossierContract().codec();
+    private static final ContractCodec APPROVALS = new ApprovalsContract().codec();
 
     private final Hash chainId;
     private final Signer key;
@@ -53,8 +55,6 @@ public final class ApplicationClient {
     private final Clock clock;
     private final OperationSender sender;
     private final TransactionSender transactions;
-    private final ContractCodec intents = new DossierContract().codec();
-    private final ContractCodec approvals = new ApprovalsContract().codec();
     private volatile String organisation;
 
     /**
@@ -108,7 +108,7 @@ public final class ApplicationClient {
                 bare.salt(),
                 bare.number(),
                 bare.validUntil(),
-                intents.sign(chainId, intent, account, key).signatures());
+                INTENTS.sign(chainId, intent, account, key).signatures());
     }
 
     /** Sends what {@link #sign} has made of a write; harmless to repeat. */
@@ -144,7 +144,7 @@ public final class ApplicationClient {
                 view.number().orElseThrow(() -> Operation.refusal("NoDraft")),
                 end(),
                 Optional.empty());
-        call(new SubmitOrder(approvals.sign(chainId, statement, account, key)));
+        call(new SubmitOrder(APPROVALS.sign(chainId, statement, account, key)));
         return draft.draftOrder();
     }
 
@@ -153,14 +153,14 @@ public final class ApplicationClient {
         Orders.Summary summary = checked(order).summary();
         ApproveOrder statement =
                 new ApproveOrder(summary.office(), order, summary.hash(), number(), end(), Optional.empty());
-        call(new SubmitApproval(approvals.sign(chainId, statement, account, key)));
+        call(new SubmitApproval(APPROVALS.sign(chainId, statement, account, key)));
         return awaitEnd(order);
     }
 
     /** Rejects an order. */
     public void reject(Hash order) {
         RejectOrder statement = new RejectOrder(order, number(), end(), Optional.empty());
-        call(new SubmitRejection(approvals.sign(chainId, statement, account, key)));
+        call(new SubmitRejection(APPROVALS.sign(chainId, statement, account, key)));
     }
 
     /** Returns when an order has ended, or gives up after about three minutes. Its {@code onEnded} may still be running. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class Founding {
     private Founding() {}
 
     /** Founds the ledger, or resumes the one that the directory has. */
-    static LocalCluster cluster(Path directory) {
+    static LocalCluster cluster(Path directory, Instant now) {
         TownApplication application = new TownApplication();
         LocalCluster.Builder cluster = LocalCluster.in(directory)
                 .network("kerfstede")
@@ -49,6 +50,7 @@ final class Founding {
                 .governors(GOVERNORS.toArray(String[]::new))
                 .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
+                .genesis(genesis -> genesis.timestamp(now))
                 .genesis(application::amendGenesis)
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));

@@ -28,9 +28,6 @@ import org.tallystick.projection.SqlProjection;
 final class MadeUpNode {
     static final String SETTINGS = "tallystick.properties";
 
-    /** Where libraries unpack their native code, which a killed process leaves behind. */
-    private static final String NATIVE = "native";
-
     private static final String OF_APPLICATION = "application.";
 
     private MadeUpNode() {}
@@ -52,7 +49,7 @@ final class MadeUpNode {
     static ChildJvm.Command command(Path home) throws IOException {
         return ChildJvm.command(MadeUpNode.class)
                 .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
-                .jvmOptions("-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(NATIVE)))
+                .jvmOptions("-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(MadeUpTown.NATIVE)))
                 .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
                 .arguments(home)
                 .errorsTo(Path.of(home + ".log"))

@@ -74,6 +74,9 @@ public final class MadeUpTown implements AutoCloseable {
     /** The account from which the town pays. */
     public static final String IBAN = "NL69TEST0000000001";
 
+    /** The directory, in the town's, where libraries unpack their native code. A killed process leaves that behind. */
+    public static final String NATIVE = "native";
+
     /** Staff sign in again when less than this is left. */
     private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
 
@@ -103,7 +106,7 @@ public final class MadeUpTown implements AutoCloseable {
                 throw new IOException("another program runs the town in " + directory + "; end that first");
             }
             this.clock = new SharedClock(this.directory);
-            this.cluster = Founding.cluster(this.directory);
+            this.cluster = Founding.cluster(this.directory, clock.instant());
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -161,6 +164,13 @@ public final class MadeUpTown implements AutoCloseable {
         catchUp();
     }
 
+    /** Lets also the nodes without an application answer over HTTP. Call it before {@link #open}. */
+    public void giveEachAGateway() throws IOException {
+        for (String name : List.of(NEIGHBOUR, FOUNDATION)) {
+            MadeUpNode.set(home(name), Map.of(Setting.GATEWAY_LISTEN.key(), "127.0.0.1:" + cluster.reservePort()));
+        }
+    }
+
     /** The directory of the whole town. */
     public Path directory() {
         return directory;
@@ -207,11 +217,12 @@ public final class MadeUpTown implements AutoCloseable {
         try {
             NodeSettings node = MadeUpNode.settingsIn(home(organisation));
             settings.put(organisation, node);
-            if (node.application().isPresent()) {
+            if (!node.text(Setting.GATEWAY_LISTEN).isEmpty()) {
                 gateways.put(organisation, URI.create("http://" + node.text(Setting.GATEWAY_LISTEN)));
             }
             boolean isFoundation = organisation.equals(FOUNDATION);
             if (processes && !isFoundation) {
+                makeMissingKeys(node, home(organisation));
                 cluster.spawn(index, MadeUpNode.command(home(organisation)));
             } else {
                 List<Contract<?>> typed = isFoundation ? new TownApplication().contracts() : List.of();
@@ -220,6 +231,14 @@ public final class MadeUpTown implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the node of " + organisation, e);
         }
+    }
+
+    /** This JVM needs them too, and must not make them at the same time as the node's own process. */
+    private static void makeMissingKeys(NodeSettings node, Path home) {
+        node.application().stream()
+                .flatMap(application -> application.signers().stream())
+                .filter(name -> !Files.exists(home.resolve(name + ".p12")))
+                .forEach(name -> node.applicationValues().orElseThrow().signer(name));
     }
 
     /** Ends an organisation's node. One in a process of its own gets no warning. */
@@ -306,6 +325,11 @@ public final class MadeUpTown implements AutoCloseable {
     /** The town's gateway, without a path. The pages are under {@code /app/}. */
     public URI uri() {
         return gateways.get(TOWN);
+    }
+
+    /** The gateway of an organisation that has one. */
+    public URI uri(String organisation) {
+        return gateways.get(organisation);
     }
 
     /** The auditor's gateway. */

@@ -7,6 +7,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,13 +16,20 @@ import java.time.InstantSource;
 /** The system's time plus an offset in a mapped file, so that the clocks of several processes move on at the same instant. */
 final class SharedClock implements InstantSource {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final String FILE = "clock";
+
     private final ByteBuffer offset;
 
     SharedClock(Path directory) throws IOException {
         try (RandomAccessFile file =
-                new RandomAccessFile(directory.resolve("clock").toFile(), "rw")) {
+                new RandomAccessFile(directory.resolve(FILE).toFile(), "rw")) {
             offset = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
         }
+    }
+
+    /** Whether a town has had a clock in a directory. */
+    static boolean existsIn(Path directory) {
+        return Files.exists(directory.resolve(FILE));
     }
 
     void advance(Duration by) {

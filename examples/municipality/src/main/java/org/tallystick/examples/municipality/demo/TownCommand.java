@@ -12,12 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.examples.municipality.demo.story.SchoolYear;
+import org.tallystick.examples.municipality.demo.story.YearFigures;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,6 +38,23 @@ public final class TownCommand implements Callable<Integer> {
             description = "Where the town is kept; by default in a new temporary directory.")
     private Path directory;
 
+    @Option(
+            names = "--story",
+            description = "Lives a school year instead. The exit status is 0 if all its figures are sound.")
+    private boolean story;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Where the story's figures go.")
+    private Path json;
+
+    @Option(names = "--families", paramLabel = "N", description = "Of the story, 50 to 9,000; by default 2,000.")
+    private int families = 2_000;
+
+    @Option(
+            names = "--bank",
+            paramLabel = "FILE",
+            description = "Only prints a made-up bank's statement for a payment file.")
+    private Path paymentFile;
+
     /** The terminal's standard error; {@link System#err} becomes the log. */
     private final PrintStream terminal = System.err;
 
@@ -53,12 +71,34 @@ public final class TownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (paymentFile != null) {
+            System.out.writeBytes(MadeUpBank.answer(Files.readAllBytes(paymentFile)));
+            return 0;
+        }
         Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
+        if (families < 50 || families > 9_000 || (story ? SharedClock.existsIn(home) : json != null)) {
+            terminal.println(
+                    "municipality.sh: a story needs 50 to 9,000 families and a new directory; --json needs --story");
+            return 2;
+        }
         logTo(home.resolve(LOG));
         System.out.println("Starting four nodes. Their files and logs are in " + home);
-        try (MadeUpTown town = new MadeUpTown(home, false)) {
-            return serve(town);
+        if (!story) {
+            Townsfolk.beginInThePast(home);
         }
+        try (MadeUpTown town = new MadeUpTown(home, /* processes= */ story)) {
+            return story ? tell(town) : serve(town);
+        }
+    }
+
+    private int tell(MadeUpTown town) throws IOException {
+        YearFigures figures = SchoolYear.live(town, families, System.out::println);
+        System.out.println(figures.toJson());
+        if (json != null) {
+            Files.writeString(json, figures.toJson() + "\n");
+        }
+        figures.faults().forEach(name -> terminal.println("municipality.sh: " + name + " is not as it must be"));
+        return figures.faults().isEmpty() ? 0 : 1;
     }
 
     /** Appends, so that no start removes what an earlier one has written. */
@@ -92,17 +132,17 @@ public final class TownCommand implements Callable<Integer> {
     }
 
     private int serve(MadeUpTown town) throws IOException, InterruptedException {
-        Map<String, String> addresses = new LinkedHashMap<>();
+        Map<String, String> addresses;
         try (StartReport report = new StartReport()) {
             town.open(report);
             report.accept("Making up people, shops and schemes");
-            addresses.put("Officer", town.uri() + "/app/#/office");
-            addresses.put("Auditor", town.auditorUri() + "/app/#/audit");
+            addresses = new Townsfolk(town).welcome();
         }
-        addresses.put("Ledger", town.auditorUri() + "/");
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
-        System.out.println("\nWhat one officer prepares, another approves: sign out, and sign in as a colleague.");
+        System.out.println("\nTry this: press Pay as the parent, and type the eight digits at the shop.");
+        System.out.println("The parent's address is the next unused letter: it works in one browser.");
+        System.out.println("What one officer prepares, another approves: sign out, and sign in as a colleague.");
         System.out.println("The ledger's page shares its sign-in with the auditor's.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -1,0 +1,41 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.util.Collection;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** Lets made-up people act at the same time. */
+public final class Lanes {
+    /** How many people act at once. */
+    public static final int COUNT = 24;
+
+    private Lanes() {}
+
+    /** Runs some work for each number below a count, each in a thread of its own. Waits for all, and throws a failure. */
+    public static void together(int count, IntConsumer work) {
+        CompletableFuture<?>[] lanes = IntStream.range(0, count)
+                .mapToObj(lane -> CompletableFuture.runAsync(
+                        () -> work.accept(lane), task -> new Thread(task, "lane-" + lane).start()))
+                .toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(lanes).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException fault ? fault : e;
+        }
+    }
+
+    /** Runs some work for each item, for at most {@link #COUNT} at a time. */
+    public static <T> void forEach(Collection<T> items, Consumer<T> work) {
+        Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
+        together(Math.min(COUNT, items.size()), lane -> {
+            for (T item = waiting.poll(); item != null; item = waiting.poll()) {
+                work.accept(item);
+            }
+        });
+    }
+}

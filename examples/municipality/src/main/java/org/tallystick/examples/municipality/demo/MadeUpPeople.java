@@ -1,0 +1,150 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.nio.charset.Charset;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.lists.CellValues;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+
+/** Families, shops and offers that do not exist, the same for the same numbers. */
+public final class MadeUpPeople {
+    /** €300 for each child, to spend in shops. */
+    public static final Offer KINDPAKKET = atTills(
+            "Kindpakket", Form.BUDGET, Quantity.cents(30_000), Trade.CLOTHES, Trade.TOYS, Trade.BICYCLES, Trade.SCHOOL);
+
+    /** Twelve visits. */
+    public static final Offer STADJERSPAS =
+            atTills("Stadjerspas", Form.USES, Quantity.uses(12), Trade.SPORT, Trade.CULTURE);
+
+    /** School costs against a bill: €50, and €125 from the age of twelve; half of that at an income of 120%. */
+    public static final Offer SCHOOL_COSTS = new Offer(
+            "Schoolkosten", Form.BILLS, Quantity.cents(5_000), Quantity.cents(12_500), 4, 17, 110, 120, List.of());
+
+    private static final String HEADINGS = "Klantnummer;Naam;Adres;IBAN;Inkomen;Kind;BSN;Geboortedatum\r\n";
+    private static final List<String> FIRST =
+            List.of("Noor Daan Zoë Yusuf Fenna Mees Amira Sem Lieke Ilyas Renée Bram Sofia".split(" "));
+    private static final List<String> LAST = List.of(
+            "de Vries,Bakker,El Idrissi,Öztürk,Visser,van Dijk,Pinas,Mulder,Kowalska,de Groot,Haddad".split(","));
+    private static final List<String> STREETS =
+            List.of("Lindelaan", "Molenpad", "Vaartweg", "Kerkstraat", "Esdoornhof");
+    private static final List<String> SHOPS = List.of(
+            "Fietsen van Dam",
+            "Zwembad De Plons",
+            "Kleding & Co",
+            "Theater Het Doek",
+            "Speelgoed De Tol",
+            "Basisschool De Griffel");
+    private static final List<Trade> TRADES =
+            List.of(Trade.BICYCLES, Trade.SPORT, Trade.CLOTHES, Trade.CULTURE, Trade.TOYS, Trade.SCHOOL);
+
+    /** A child, with its age on the day on which it was made up. */
+    public record MadeUpChild(String name, String bsn, LocalDate born, int age) {
+        private String dutchDate() {
+            return DateTimeFormatter.ofPattern("dd-MM-uuuu", Locale.ROOT).format(born);
+        }
+    }
+
+    /** A family as the office's list has it. The income is in percent of the social assistance norm. */
+    public record MadeUpFamily(
+            String number, String name, String street, int house, String iban, int income, List<MadeUpChild> children) {
+        private Stream<String> lines() {
+            String address = street + " " + house + ", 9999 KS Kerfstede";
+            String start = String.join(";", number, name, address, iban, income + "%");
+            return children.stream()
+                    .map(child -> String.join(";", start, child.name(), child.bsn(), child.dutchDate()) + "\r\n");
+        }
+
+        /** The texts that must stand nowhere in the clear. Each has at least eight bytes. */
+        public Stream<String> personalData() {
+            return Stream.concat(
+                    Stream.of(name, street, iban),
+                    children.stream()
+                            .flatMap(child -> Stream.of(
+                                    child.name(),
+                                    child.bsn(),
+                                    child.dutchDate(),
+                                    child.born().toString())));
+        }
+    }
+
+    private MadeUpPeople() {}
+
+    private static Offer atTills(String title, Form form, Quantity amount, Trade... trades) {
+        return new Offer(title, form, amount, amount, 0, 17, 120, 120, List.of(trades));
+    }
+
+    /** The wish for a scheme that runs for a year, has room for some families, and allows payments without a pause. */
+    public static CreateScheme schemeOf(Offer offer, LocalDate first, int families) {
+        long each = offer.olderAmount().units().units() * (offer.form() == Form.USES ? SchemeDesk.PRICE : 1);
+        LocalDate last = first.plusYears(1).minusDays(1);
+        return new CreateScheme(
+                offer,
+                first,
+                last,
+                3L * families * each,
+                SchemeDesk.PRICE,
+                /* admitKnown= */ false,
+                /* guardsRepeats= */ false);
+    }
+
+    /** One of 9,000 families, with two, three or one children in turn. These have no birthday in the next month. */
+    public static MadeUpFamily family(int number, LocalDate today) {
+        SplittableRandom random = new SplittableRandom(number);
+        String last = LAST.get(number % LAST.size());
+        List<MadeUpChild> children = new ArrayList<>();
+        for (int i = 0; i <= (number + 1) % 3; i++) {
+            int age = 4 + random.nextInt(14);
+            String name = FIRST.get((2 * number + i) % FIRST.size()) + " " + last;
+            LocalDate born = today.minusYears(age).minusDays(1L + random.nextInt(300));
+            children.add(new MadeUpChild(name, bsnFrom(999_000_000 + 100 * number + 30 * i), born, age));
+        }
+        return new MadeUpFamily(
+                "K" + (10_000 + number),
+                (char) ('A' + number % 19) + ". " + last,
+                STREETS.get(number % STREETS.size()),
+                1 + number,
+                Shopkeepers.iban(Long.toString(4_170_001_000L + number)),
+                number % 10 == 9 ? 120 : 100,
+                children);
+    }
+
+    private static String bsnFrom(int lowest) {
+        return Stream.iterate(lowest, next -> next + 1)
+                .flatMap(digits -> CellValues.bsn(digits.toString()).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A shop. Those numbered 1 and 3 in each six take the Stadjerspas, and the others the Kindpakket. */
+    public static ShopDetails shop(int number) {
+        String branch = number < SHOPS.size() ? "" : " " + (1 + number / SHOPS.size());
+        String name = SHOPS.get(number % SHOPS.size()) + branch;
+        return new ShopDetails(
+                name,
+                new Address("Hoofdstraat", Integer.toString(2 * number + 1), "9999 WK", "Kerfstede"),
+                Integer.toString(61_000_000 + number),
+                name,
+                Shopkeepers.iban(Long.toString(4_170_000_100L + number)),
+                TRADES.get(number % SHOPS.size()));
+    }
+
+    /** As a spreadsheet saves it, with some lines twice and one without a person. */
+    public static byte[] list(List<MadeUpFamily> families) {
+        String lines = Stream.concat(families.stream(), families.stream().limit(3))
+                .flatMap(MadeUpFamily::lines)
+                .collect(Collectors.joining());
+        return (HEADINGS + lines + "K1;Z. Zonderkind;Dijk 1;;100;;;\r\n").getBytes(Charset.forName("windows-1252"));
+    }
+}

@@ -1,0 +1,223 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
+import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListedScheme;
+import org.tallystick.examples.municipality.shops.ShopOperations;
+import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.MyShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
+
+/** Gives a new town some weeks of history, so that each role has something to see and to do. It can be repeated after a kill. */
+final class Townsfolk {
+    private static final int WEEKS = 5;
+    private static final int FAMILIES = 12;
+    private static final int SHOPS = 5;
+
+    /** Stands in the town's directory once its history is complete. */
+    private static final String LIVED_IN = "lived-in";
+
+    private final MadeUpTown town;
+    private final List<MadeUpFamily> families;
+    private final Map<Integer, Phone> phones = new ConcurrentHashMap<>();
+
+    /** The town must be open. */
+    Townsfolk(MadeUpTown town) {
+        this.town = town;
+        LocalDate firstDay =
+                Town.day(Instant.ofEpochMilli(town.ledger().genesis().timestamp()));
+        this.families = IntStream.range(0, FAMILIES)
+                .mapToObj(number -> MadeUpPeople.family(number, firstDay))
+                .toList();
+    }
+
+    /** Sets the clock of a town back that is yet to be founded. {@link #welcome} brings it to the present. */
+    static void beginInThePast(Path directory) throws IOException {
+        if (!SharedClock.existsIn(directory)) {
+            new SharedClock(directory).advance(Duration.ofDays(-7L * WEEKS));
+        }
+    }
+
+    /** Makes what is missing of the history, and returns an address for each role. */
+    Map<String, String> welcome() throws IOException {
+        Path mark = town.directory().resolve(LIVED_IN);
+        if (!Files.exists(mark)) {
+            liveIn();
+            Files.createFile(mark);
+        }
+        String pages = town.uri() + "/app/#/";
+        Map<String, String> addresses = new LinkedHashMap<>();
+        addresses.put("Officer", pages + "office");
+        addresses.put(
+                "Parent",
+                pages + "holder"
+                        + unusedLetter().map(code -> "?code=" + code.text()).orElse(""));
+        addresses.put("Shop", pages + "till?code=" + shopCode(0).text());
+        addresses.put("Pool", pages + "till?code=" + shopCode(1).text());
+        addresses.put("Auditor", town.auditorUri() + "/app/#/audit");
+        addresses.put("Ledger", town.auditorUri() + "/");
+        return addresses;
+    }
+
+    private void liveIn() {
+        endOpenOrders();
+        List<Scheme> schemes = Stream.of(MadeUpPeople.KINDPAKKET, MadeUpPeople.STADJERSPAS, MadeUpPeople.SCHOOL_COSTS)
+                .map(this::scheme)
+                .toList();
+        Lanes.together(SHOPS, number -> admit(number, schemes.get(takesVisits(number) ? 1 : 0)));
+        Desk.upload(town, MadeUpPeople.list(families), schemes.toArray(Scheme[]::new));
+        Postroom.printDue(town);
+        for (int week = WEEKS - weeksBehind(); week < WEEKS; week++) {
+            town.advance(Duration.ofDays(7));
+            shop(week);
+            if (week == WEEKS / 2) {
+                new Treasury(town).payOut(new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS));
+            }
+        }
+        leaveWork(schemes.get(0));
+    }
+
+    private int weeksBehind() {
+        return (int) Duration.between(town.now(), Instant.now()).plusHours(1).toDays() / 7;
+    }
+
+    /** Those that a killed start has left. */
+    private void endOpenOrders() {
+        for (Summary order : town.officer(0).call(ListOrders.first(true)).orders()) {
+            if (order.state() == Standing.PREPARED) {
+                town.officer(0).reject(order.order());
+            } else {
+                town.officer(0).awaitEnd(order.order());
+            }
+        }
+    }
+
+    private Scheme scheme(Offer offer) {
+        return town.officer(0).call(new ListSchemes()).stream()
+                .filter(listed -> listed.offer().equals(offer))
+                .map(ListedScheme::scheme)
+                .findFirst()
+                .orElseGet(() -> town.carryOut(MadeUpPeople.schemeOf(offer, town.today(), FAMILIES))
+                        .scheme());
+    }
+
+    private static boolean takesVisits(int shop) {
+        return MadeUpPeople.STADJERSPAS
+                .trades()
+                .contains(MadeUpPeople.shop(shop).trade());
+    }
+
+    private PrintedCode shopCode(int number) {
+        return PrintedCode.of(
+                ShopOperations.CODE_KIND,
+                Secrets.of(town.key("shops"), town.ledger().chainId()).derive("shop " + number));
+    }
+
+    /** Registers a shop unless it has. Returns the wish to admit it, unless it is admitted. */
+    private Optional<AdmitShop> register(int number, Scheme scheme) {
+        PrivateKey key = shopCode(number).key("");
+        ApplicationClient shop = town.client(key);
+        Optional<ShopStanding> standing = shop.call(new MyShop()).map(ShopView::standing);
+        if (standing.isEmpty()) {
+            Shopkeepers.register(town, key, MadeUpPeople.shop(number));
+        }
+        return Optional.of(new AdmitShop(shop.account(), List.of(scheme), Optional.empty()))
+                .filter(wish -> !standing.equals(Optional.of(ShopStanding.ADMITTED)));
+    }
+
+    private void admit(int number, Scheme scheme) {
+        register(number, scheme).ifPresent(town::carryOut);
+    }
+
+    private PrintedCode letterOf(int family) {
+        return Residents.resident(
+                        town, Desk.family(town, families.get(family).number()).id())
+                .letter();
+    }
+
+    /** Each week more families use their letter. The first and the last few never do, so that visitors can. */
+    private void shop(int week) {
+        List<Till> tills = IntStream.range(0, SHOPS)
+                .mapToObj(number -> new Till(
+                        town,
+                        shopCode(number).key(""),
+                        MadeUpPeople.shop(number).trade()))
+                .toList();
+        Lanes.together(4 + week, lane -> {
+            Phone phone = phoneOf(1 + lane);
+            int shop = (lane + week) % SHOPS;
+            Offer offer = takesVisits(shop) ? MadeUpPeople.STADJERSPAS : MadeUpPeople.KINDPAKKET;
+            Quantity amount =
+                    takesVisits(shop) ? Quantity.uses(1) : Quantity.cents(1_995 + 650L * ((lane + 3 * week) % 9));
+            OwnRight right = firstRight(phone, offer);
+            tills.get(shop).pay(new PayingPhone(town, phone.keyOf(right.id())), right.scheme(), amount);
+        });
+    }
+
+    private static OwnRight firstRight(Phone phone, Offer offer) {
+        return phone.family().rights().stream()
+                .filter(right -> right.offer().equals(offer))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A bill and a question for the inbox, and an order that waits for a second officer. */
+    private void leaveWork(Scheme kindpakket) {
+        Phone phone = phoneOf(1);
+        if (phone.client().call(new MyRequests()).claims().isEmpty()) {
+            phone.claim(firstRight(phone, MadeUpPeople.SCHOOL_COSTS).id(), Expense.TRIP, 3_250);
+        }
+        phoneOf(2).ask("Kan ik met het Kindpakket ook voetbalschoenen kopen?");
+        register(SHOPS, kindpakket).ifPresent(town.officer(2)::prepare);
+    }
+
+    private Phone phoneOf(int family) {
+        Phone phone = phones.get(family);
+        if (phone == null) {
+            phone = Phone.activate(town, letterOf(family));
+            phones.put(family, phone);
+        }
+        return phone;
+    }
+
+    /** The first one that no phone has. A visitor may have changed or erased any family. */
+    private Optional<PrintedCode> unusedLetter() {
+        return families.stream()
+                .flatMap(family -> town.officer(0).call(new FindFamilies(family.number())).stream())
+                .filter(found -> town.officer(0).call(new LettersOf(found.id())).stream()
+                        .limit(1)
+                        .anyMatch(letter -> letter.used().isEmpty() && !letter.isBlocked()))
+                .findFirst()
+                .map(found -> Residents.resident(town, found.id()).letter());
+    }
+}

@@ -1,0 +1,84 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
+/** Runs attempts to steal, and gives each its verdict from what really happens. Nobody else may act meanwhile. */
+final class FraudJudge {
+    private final Supplier<Object> money;
+    private final List<FraudAttempt> attempts = new ArrayList<>();
+
+    /** With a snapshot of where all money is; two are equal if none has moved. */
+    FraudJudge(Supplier<Object> money) {
+        this.money = money;
+    }
+
+    /** Names the next attempt. */
+    Trial trial(String name, String tried) {
+        return new Trial(name, tried);
+    }
+
+    /** All so far. */
+    List<FraudAttempt> attempts() {
+        return List.copyOf(attempts);
+    }
+
+    /** An attempt that has yet to be run, by one of these methods. */
+    final class Trial {
+        private final String name;
+        private final String tried;
+
+        private Trial(String name, String tried) {
+            this.name = name;
+            this.tried = tried;
+        }
+
+        /** The attempt must be refused for a reason, and move no money. */
+        void mustBeRefused(String reason, Runnable attempt) {
+            mustBeRefused(reason, attempt, refusal -> Optional.empty());
+        }
+
+        /** The same with a last check, which may name something else that the thief has gained. */
+        void mustBeRefused(
+                String reason, Runnable attempt, Function<OperationRejectedException, Optional<String>> gain) {
+            Object before = money.get();
+            try {
+                attempt.run();
+                conclude(FraudVerdict.UNSEEN, "it was not refused");
+            } catch (OperationRejectedException refusal) {
+                Optional<String> amiss = Optional.of("refused with " + refusal.getMessage() + " instead of " + reason)
+                        .filter(any -> !refusal.getMessage().equals(reason))
+                        .or(() -> money.get().equals(before)
+                                ? Optional.empty()
+                                : Optional.of("refused, but money has moved"))
+                        .or(() -> gain.apply(refusal));
+                conclude(amiss.isPresent() ? FraudVerdict.UNSEEN : FraudVerdict.REFUSED, amiss.orElse(reason));
+            }
+        }
+
+        /**
+         * The deed must work, and leave a trace.
+         *
+         * @param trace reads at the auditor's node, given what the deed returns; empty if that does not show the deed
+         */
+        <T> void mustBeSeen(Supplier<T> deed, Function<T, Optional<String>> trace) {
+            try {
+                Optional<String> shown = trace.apply(deed.get());
+                conclude(
+                        shown.isPresent() ? FraudVerdict.SEEN : FraudVerdict.UNSEEN,
+                        shown.orElse("the auditor's pages do not show it"));
+            } catch (OperationRejectedException refusal) {
+                conclude(FraudVerdict.UNSEEN, "stopped half-way by " + refusal.getMessage());
+            }
+        }
+
+        private void conclude(FraudVerdict verdict, String evidence) {
+            attempts.add(new FraudAttempt(name, tried, verdict, evidence));
+        }
+    }
+}

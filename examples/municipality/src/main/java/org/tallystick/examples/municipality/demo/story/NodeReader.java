@@ -1,0 +1,52 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.gateway.ReaderStatement;
+
+/** Reads an organisation's own node over HTTP, as its governor. */
+record NodeReader(MadeUpTown town, String organisation) {
+    private static final Duration SIGN_IN = Duration.ofMinutes(5);
+    private static final int TIMEOUT_MILLIS = 60_000;
+
+    /** The text at a path, as soon as the node has it. */
+    String get(String path) {
+        AtomicReference<String> text = new AtomicReference<>();
+        Patience.await(path + " at the node of " + organisation, () -> {
+            try {
+                text.set(getOnce(path));
+                return true;
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
+        return text.get();
+    }
+
+    private String getOnce(String path) throws IOException {
+        URI gateway = town.uri(organisation);
+        PrivateKey key = town.governorKey(organisation);
+        ReaderStatement reader = ReaderStatement.sign(
+                town.ledger().chainId(),
+                gateway,
+                AccountCodec.idOf(key.publicKey()),
+                town.now().plus(SIGN_IN),
+                key);
+        URLConnection http = gateway.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+        http.setReadTimeout(TIMEOUT_MILLIS);
+        http.setRequestProperty("authorization", "Bearer " + reader.token());
+        try (InputStream body = http.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

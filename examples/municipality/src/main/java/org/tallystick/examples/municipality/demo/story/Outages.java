@@ -1,0 +1,83 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.story.Population.Part;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.families.FamilyOperations.FoundFamily;
+
+/** Nodes are killed, restarted and lost. Each method returns the seconds until the town serves again. */
+record Outages(Scene scene) {
+    private static final long EURO = 100;
+
+    /** Two of the four nodes at once, so that the ledger stands still. Each turn from 0 to 2 spares another. */
+    double killTwo(int turn) {
+        MadeUpTown town = scene.town();
+        List<String> victims = new ArrayList<>(List.of(MadeUpTown.AUDITOR, MadeUpTown.NEIGHBOUR, MadeUpTown.TOWN));
+        victims.remove(turn);
+        Stopwatch outage = new Stopwatch();
+        victims.forEach(town::stop);
+        Lanes.forEach(victims, town::start);
+        victims.forEach(victim -> new NodeReader(town, victim).get("/v1/blocks/1"));
+        town.awaitServing(MadeUpTown.TOWN);
+        double seconds = outage.seconds();
+        scene.log().accept(victims + " were killed, and are back after " + seconds + " s");
+        return seconds;
+    }
+
+    /** From the start of the town's killed node until a till has been paid, and an officer has lists of orders and families. */
+    double restart() {
+        MadeUpTown town = scene.town();
+        StoryFamily family = scene.people().family(Part.UNLUCKY);
+        ApplicationClient officer = town.officer(0);
+        town.stop(MadeUpTown.TOWN);
+        Stopwatch restart = new Stopwatch();
+        town.start(MadeUpTown.TOWN);
+        scene.shopping()
+                .buy(
+                        scene.people().bicycleShop(),
+                        family,
+                        family.first(scene.people().kindpakket()),
+                        EURO);
+        boolean hasOrders = !officer.call(ListOrders.first(false)).orders().isEmpty();
+        List<FoundFamily> found = officer.call(new FindFamilies(family.home().number()));
+        double seconds = restart.seconds();
+        scene.books().compare("orders after a restart", true, hasOrders);
+        scene.books()
+                .compare(
+                        "a search after a restart",
+                        List.of(family.id()),
+                        found.stream().map(FoundFamily::id).toList());
+        scene.log().accept("the town's node was restarted in " + seconds + " s");
+        return seconds;
+    }
+
+    /** The town's server is lost. What it had just printed must work at its successor. */
+    double takeOver() throws IOException {
+        StoryFamily family = scene.people().family(Part.UNLUCKY);
+        StoryShop pool = scene.people().pool();
+        Pocket pocket = family.first(pool.scheme());
+        PrintedCode coupon = PaperDesk.coupons(scene.town(), pocket.right(), 1, Quantity.uses(1))
+                .get(0);
+        family.replaceLetter();
+        Stopwatch takeover = new Stopwatch();
+        scene.town().takeOver();
+        scene.books().mustWork(() -> {
+            family.activate();
+            scene.shopping()
+                    .book(pool, pocket, scene.shopping().couponSale(pool, coupon, Quantity.uses(1)), SchemeDesk.PRICE);
+        });
+        double seconds = takeover.seconds();
+        scene.log().accept("the neighbour has taken over in " + seconds + " s");
+        return seconds;
+    }
+}

@@ -1,0 +1,63 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+/** One right, as its family counts it. The count is never read from the application. Safe for use by several threads. */
+final class Pocket {
+    private final Scheme scheme;
+    private final AccountId right;
+    private final Rules rules;
+    private final AtomicLong left;
+    private final AtomicLong awaited = new AtomicLong();
+
+    /** With all that was promised, in cents or visits. */
+    Pocket(Scheme scheme, AccountId right, Quantity promised) {
+        this.scheme = scheme;
+        this.right = right;
+        this.rules = promised.measure() == Measure.USES ? Rules.uses(SchemeDesk.PRICE) : Rules.money();
+        this.left = new AtomicLong(promised.units().units() * rules.price().units());
+    }
+
+    Scheme scheme() {
+        return scheme;
+    }
+
+    AccountId right() {
+        return right;
+    }
+
+    /** Some cents as the holder sees them. */
+    Quantity quantity(long cents) {
+        return rules.quantity(Amount.of(cents));
+    }
+
+    /** In cents, also for visits. */
+    long left() {
+        return left.get();
+    }
+
+    /** Whether a shop has yet to cover a refund, so that the family does not know what is left. */
+    boolean awaitsRefund() {
+        return awaited.get() > 0;
+    }
+
+    void take(long cents) {
+        left.addAndGet(-cents);
+    }
+
+    void expect(long refund) {
+        awaited.addAndGet(refund);
+    }
+
+    void credit(long refund) {
+        left.addAndGet(refund);
+        awaited.addAndGet(-refund);
+    }
+}

@@ -1,0 +1,41 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.AccountId;
+
+/** What a thief does without the pages. */
+final class RawCalls {
+    private RawCalls() {}
+
+    /** Makes any call in a transaction of the client's own, through the town's gateway. */
+    static void send(MadeUpTown town, ApplicationClient sender, Call<?> call) {
+        sender.transact(town.ledger().state().codec(call.getClass()), call);
+    }
+
+    /** Signs a statement of the contract that has a call. */
+    static <S extends Statement> Signed<S> sign(
+            MadeUpTown town, Class<? extends Call<?>> call, S statement, Signer key) {
+        Ledger ledger = town.ledger();
+        return ledger.state().codec(call).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
+    }
+
+    /** The same statement and signatures, with another account as the signer. */
+    static <S extends Statement> Signed<S> inTheNameOf(AccountId account, Signed<S> signed) {
+        return new Signed<>(signed.ledger(), signed.contract(), signed.statement(), account, signed.signatures());
+    }
+
+    /** The end of a statement that is used at once. */
+    static Instant soon(MadeUpTown town) {
+        return town.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.MILLIS);
+    }
+}

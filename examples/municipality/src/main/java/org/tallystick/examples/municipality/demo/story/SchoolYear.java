@@ -1,0 +1,177 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
+import org.tallystick.examples.municipality.demo.story.YearFigures.MoneyFigures;
+import org.tallystick.examples.municipality.demo.story.YearFigures.TimeFigures;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+
+/** A year in the town, week by week, with what goes wrong in one and with those who try to steal. */
+public final class SchoolYear {
+    static final int WEEKS = 52;
+
+    private static final long PAYMENTS_PER_FAMILY = 30;
+    private static final int WEEKS_PER_PAYOUT = 5;
+    private static final List<Integer> WEEKS_WITH_KILLS = List.of(7, 21, 35);
+
+    /** The tills are at work by then. */
+    private static final Executor SOON =
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, task -> new Thread(task, "kill").start());
+
+    private final Scene scene;
+    private final MadeUpTown town;
+    private final Mishaps mishaps;
+    private final Outages outages;
+    private final FraudJudge judge;
+    private final List<Double> outageSeconds = new ArrayList<>();
+    private double takeoverSeconds;
+    private Instant takenOver = Instant.MIN;
+
+    private SchoolYear(Scene scene) {
+        this.scene = scene;
+        this.town = scene.town();
+        this.mishaps = new Mishaps(scene);
+        this.outages = new Outages(scene);
+        this.judge = new FraudJudge(() -> Whereabouts.now(scene));
+    }
+
+    /**
+     * Lives the year in a new town that is not open yet, and closes that.
+     *
+     * @param families 50 to 9,000; each makes 30 payments on average
+     * @param reader gets a line for each event
+     */
+    public static YearFigures live(MadeUpTown town, int families, Consumer<String> reader) throws IOException {
+        Stopwatch duration = new Stopwatch();
+        Consumer<String> log = line ->
+                reader.accept(String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
+        town.advance(Duration.between(town.now(), Instant.parse(town.today().getYear() + 1 + "-09-01T07:00:00Z")));
+        town.giveEachAGateway();
+        town.open(step -> {});
+        log.accept("the town is open");
+        Population people = Population.settle(town, families, Math.max(6, families * 3 / 100));
+        log.accept(
+                families + " families have their letters; " + people.shops().size() + " shops and providers take part");
+        SecondBooks books = new SecondBooks();
+        people.equip(town, books);
+        log.accept("phones are activated, and cards printed");
+        Scene scene = new Scene(town, people, books, new Shopping(town, people, books), new Payday(town, books), log);
+        return new SchoolYear(scene).fromTheFirstDay(duration);
+    }
+
+    private YearFigures fromTheFirstDay(Stopwatch duration) throws IOException {
+        SecondBooks books = scene.books();
+        long payments = PAYMENTS_PER_FAMILY * scene.people().families().size();
+        double firstRestart = outages.restart();
+        for (int week = 0; week < WEEKS; week++) {
+            week(week, (payments - 1) * (week + 1) / WEEKS);
+            town.advance(Duration.ofDays(week < WEEKS - 1 ? 7 : 0));
+        }
+        double lastRestart = outages.restart(); // makes the year's last payment
+        books.compare("payments", payments, books.payments());
+
+        town.advance(Duration.ofDays(10));
+        mishaps.mustRefuseASale("OutsideTerm");
+        scene.payday().payOut();
+        YearEnd end = new YearEnd(scene);
+        MoneyFigures money = new MoneyFigures(end.compareBooks(), scene.payday().paid(), books.overspent());
+        scene.log().accept("the auditor's findings: " + new AuditorsView(town).findingsByRule());
+        hopesOnTheLostServer(end);
+        boolean rootsEqual = end.rootsEqual();
+        scene.log().accept("the books are compared, and a family is erased");
+        Map<String, Long> personalData = end.searchPersonalData();
+        return new YearFigures(
+                scene.people().families().size(),
+                scene.people().shops().size(),
+                books.payments(),
+                money,
+                books.wrongRefusals(),
+                books.rightRefusals(),
+                books.differences(),
+                rootsEqual,
+                personalData,
+                judge.attempts(),
+                new TimeFigures(
+                        scene.shopping().tillMillis(),
+                        outageSeconds,
+                        takeoverSeconds,
+                        firstRestart,
+                        lastRestart,
+                        duration.seconds()));
+    }
+
+    private void week(int week, long paymentsByItsEnd) throws IOException {
+        mishaps.ofFamilies(week);
+        events(week);
+        if (week % WEEKS_PER_PAYOUT == 0) { // just after a payout, so no earnings cover them
+            scene.shopping().refundRegretted();
+        }
+        CompletableFuture<Void> kill = WEEKS_WITH_KILLS.contains(week)
+                ? CompletableFuture.runAsync(
+                        () -> outageSeconds.add(outages.killTwo(WEEKS_WITH_KILLS.indexOf(week))), SOON)
+                : CompletableFuture.completedFuture(null);
+        scene.shopping().until(paymentsByItsEnd, week);
+        kill.join();
+        if (week % WEEKS_PER_PAYOUT == WEEKS_PER_PAYOUT - 1) {
+            scene.payday().payOut();
+            scene.log().accept(scene.books().payments() + " payments so far; the shops are paid");
+        }
+    }
+
+    private void events(int week) throws IOException {
+        switch (week) {
+            case 1, 27 -> mishaps.sameListAgain();
+            case 3 -> mishaps.twoTillsAtOnce();
+            case 6 -> fraud("a shop", new DishonestShop(scene, judge)::tryAll);
+            case 9 -> scene.payday().closeAccount(scene.people().bicycleShop().iban());
+            case 11 -> mishaps.stoppedScheme();
+            case 15 -> scene.payday().reopenAccount(scene.people().bicycleShop().iban());
+            case 19 -> mishaps.changedContract();
+            case 22 -> fraud("an officer", new DishonestOfficer(scene, judge)::tryAll);
+            case 26 -> {
+                takenOver = town.now();
+                takeoverSeconds = outages.takeOver();
+            }
+            case 31 -> fraud("a parent", new DishonestParent(scene, judge)::tryAll);
+            case 38 -> fraud("the holder of the service's key", new StolenServiceKey(scene, judge)::tryAll);
+            case 43 -> fraud("an issuer with a limit", new LimitedIssuer(scene, judge)::tryAll);
+            default -> {}
+        }
+    }
+
+    private void fraud(String who, Runnable attempts) {
+        int before = judge.attempts().size();
+        attempts.run();
+        Map<FraudVerdict, Long> verdicts = judge.attempts().stream()
+                .skip(before)
+                .collect(Collectors.groupingBy(FraudAttempt::verdict, TreeMap::new, Collectors.counting()));
+        scene.log().accept(who + " tries to steal: " + verdicts);
+    }
+
+    private void hopesOnTheLostServer(YearEnd end) {
+        AuditorsView auditor = new AuditorsView(town);
+        judge.trial(
+                        "officer/lost-log",
+                        "Count on restarts and the loss of the server to wipe out who blocked the robbed family")
+                .mustBeSeen(
+                        () -> takenOver,
+                        before -> auditor.journalEntry(MadeUpTown.OFFICERS.get(0), BlockRights.class, before));
+        judge.trial(
+                        "service-key/old-server",
+                        "Keep the old server's files after the takeover, while a family is erased")
+                .mustBeSeen(end::eraseAFamily, auditor::incompleteErasure);
+    }
+}

@@ -1,0 +1,193 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Amount;
+
+/**
+ * What the people of the story saw happen, in cents. It decides by itself what must succeed, what must fail, and what the bank must
+ * pay to whom. Safe for use by several threads.
+ */
+final class SecondBooks {
+    private static final int MAX_DIFFERENCES = 20;
+
+    /** What a shop owes a holder for one sale. */
+    private record AwaitedRefund(Pocket pocket, long cents) {}
+
+    /** A sale. Its {@code serial} counts those of the whole town. */
+    record BookedPayment(Pocket pocket, String iban, long serial) {}
+
+    private final List<Pocket> pockets = new ArrayList<>();
+    private final Map<String, Long> owed = new HashMap<>(); // by the payee's own IBAN
+    private final Map<String, NavigableMap<Long, AwaitedRefund>> refunds = new HashMap<>(); // by IBAN and serial
+    private final Map<String, Long> atBank = new TreeMap<>();
+    private final Set<String> unpayable = new HashSet<>();
+    private final Map<String, Long> rightRefusals = new TreeMap<>();
+    private final List<String> differences = new ArrayList<>();
+    private long granted;
+    private long paid;
+    private long refunded;
+    private long paidTwice;
+    private long payments;
+    private long overspent;
+    private long wrongRefusals;
+
+    synchronized void grant(Pocket pocket) {
+        pockets.add(pocket);
+        granted += pocket.left();
+    }
+
+    /** A sale or a bill. */
+    synchronized BookedPayment pay(Pocket pocket, String iban, long cents) {
+        overspent += Math.max(0, cents - Math.max(0, pocket.left()));
+        pocket.take(cents);
+        paid += cents;
+        owe(iban, cents);
+        return new BookedPayment(pocket, iban, ++payments);
+    }
+
+    /** The holder gets it as far as the shop's unpaid earnings go, and waits for the rest. */
+    synchronized void refund(BookedPayment sale, long cents) {
+        sale.pocket().expect(cents);
+        refunds.computeIfAbsent(sale.iban(), any -> new TreeMap<>())
+                .merge(
+                        sale.serial(),
+                        new AwaitedRefund(sale.pocket(), cents),
+                        (first, next) -> new AwaitedRefund(sale.pocket(), first.cents() + cents));
+        owe(sale.iban(), 0);
+    }
+
+    /** Adds to a payee's earnings, which first cover its refunds, the oldest sale first. */
+    private void owe(String iban, long cents) {
+        long rest = owed.getOrDefault(iban, 0L) + cents;
+        NavigableMap<Long, AwaitedRefund> waiting = refunds.getOrDefault(iban, Collections.emptyNavigableMap());
+        while (rest > 0 && !waiting.isEmpty()) {
+            Map.Entry<Long, AwaitedRefund> oldest = waiting.pollFirstEntry();
+            AwaitedRefund refund = oldest.getValue();
+            long covered = Math.min(rest, refund.cents());
+            refund.pocket().credit(covered);
+            refunded += covered;
+            rest -= covered;
+            if (covered < refund.cents()) {
+                waiting.put(oldest.getKey(), new AwaitedRefund(refund.pocket(), refund.cents() - covered));
+            }
+        }
+        owed.put(iban, rest);
+    }
+
+    /** Two officers have booked a return that never was. */
+    synchronized void oweAgain(String iban, long cents) {
+        paidTwice += cents;
+        owe(iban, cents);
+    }
+
+    synchronized long paidTwice() {
+        return paidTwice;
+    }
+
+    /** Whether money can reach a payee: not while it is suspended, or its account is closed. */
+    synchronized void setPayable(String iban, boolean isPayable) {
+        if (isPayable) {
+            unpayable.remove(iban);
+        } else {
+            unpayable.add(iban);
+        }
+    }
+
+    /** What a payee is owed goes to another account in the next payout. */
+    synchronized void divert(String from, String to) {
+        owed.merge(to, owed.getOrDefault(from, 0L), Long::sum);
+        owed.remove(from);
+    }
+
+    /** All that is owed is paid. Returns what each account must have received since the first day. */
+    synchronized Map<String, Long> payOut() {
+        owed.forEach((iban, cents) -> {
+            if (cents > 0 && !unpayable.contains(iban)) {
+                atBank.merge(iban, cents, Long::sum);
+            }
+        });
+        owed.keySet().retainAll(unpayable);
+        return new TreeMap<>(atBank);
+    }
+
+    /** Runs an attempt, and notes a difference if it is refused. */
+    void mustWork(Runnable attempt) {
+        try {
+            attempt.run();
+        } catch (OperationRejectedException e) {
+            synchronized (this) {
+                wrongRefusals++;
+                differences.add("refused with " + e.getMessage());
+            }
+        }
+    }
+
+    /** Runs an attempt to pay some cents, and notes a difference unless it is refused with this very reason. */
+    void mustFail(String reason, long cents, Runnable attempt) {
+        mustWork(() -> {
+            try {
+                attempt.run();
+            } catch (OperationRejectedException e) {
+                if (!e.getMessage().equals(reason)) {
+                    throw e;
+                }
+                synchronized (this) {
+                    rightRefusals.merge(reason, 1L, Long::sum);
+                }
+                return;
+            }
+            synchronized (this) {
+                overspent += cents;
+                differences.add("not refused with " + reason);
+            }
+        });
+    }
+
+    synchronized void compare(String what, Object own, Object theirs) {
+        if (!own.equals(theirs)) {
+            differences.add(what + ": expected " + own + ", found " + theirs);
+        }
+    }
+
+    synchronized List<Pocket> pockets() {
+        return List.copyOf(pockets);
+    }
+
+    /** The sums of all schemes. */
+    synchronized Budget totals() {
+        return new Budget(Amount.of(granted), Amount.ZERO, Amount.of(paid), Amount.of(refunded));
+    }
+
+    synchronized long payments() {
+        return payments;
+    }
+
+    /** The cents that were paid although they should have been refused. */
+    synchronized long overspent() {
+        return overspent;
+    }
+
+    synchronized long wrongRefusals() {
+        return wrongRefusals;
+    }
+
+    /** How often each reason was given as expected. */
+    synchronized Map<String, Long> rightRefusals() {
+        return new TreeMap<>(rightRefusals);
+    }
+
+    /** The first ones. */
+    synchronized List<String> differences() {
+        return differences.stream().limit(MAX_DIFFERENCES).toList();
+    }
+}

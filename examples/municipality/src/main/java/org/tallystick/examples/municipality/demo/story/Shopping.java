@@ -1,0 +1,171 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.story.SecondBooks.BookedPayment;
+import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
+/** Families pay at tills, over HTTP as their pages do, and the books note it. Safe for use by several threads. */
+final class Shopping {
+    private static final int SALES_PER_REFUND = 60;
+    private static final int MIN_CENTS = 200;
+    private static final int MAX_CENTS = 2_900;
+
+    /** A lane whose families have nothing left stops after so many tries for each payment of the week. */
+    private static final int MAX_TRIES = 10;
+
+    /** A sale that the ledger and the books have. */
+    record Purchase(StoryShop shop, PaymentId payment, BookedPayment booked, long cents) {}
+
+    private final MadeUpTown town;
+    private final Population people;
+    private final SecondBooks books;
+    private final Queue<Long> tillNanos = new ConcurrentLinkedQueue<>();
+    private final Queue<Purchase> regretted = new ConcurrentLinkedQueue<>();
+
+    Shopping(MadeUpTown town, Population people, SecondBooks books) {
+        this.town = town;
+        this.people = people;
+        this.books = books;
+    }
+
+    /** All tills sell without a pause, until the books have a number of payments. Each lane serves its own families. */
+    void until(long payments, long seed) {
+        AtomicLong open = new AtomicLong(payments - books.payments());
+        List<StoryFamily> shoppers = people.shoppers();
+        Lanes.together(Lanes.COUNT, lane -> {
+            List<StoryFamily> own = IntStream.iterate(lane, i -> i < shoppers.size(), i -> i + Lanes.COUNT)
+                    .mapToObj(shoppers::get)
+                    .toList();
+            SplittableRandom random = new SplittableRandom(1_000 * seed + lane);
+            for (long tries = MAX_TRIES * open.get(); tries > 0 && open.get() > 0; tries--) {
+                visit(pick(people.shops(), random), pick(own, random), random, open);
+            }
+        });
+    }
+
+    private static <T> T pick(List<T> all, SplittableRandom random) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private void visit(StoryShop shop, StoryFamily family, SplittableRandom random, AtomicLong open) {
+        Pocket pocket = pick(family.in(shop.scheme()), random);
+        long cents =
+                shop.scheme().equals(people.stadjerspas()) ? SchemeDesk.PRICE : random.nextInt(MIN_CENTS, MAX_CENTS);
+        if (pocket.awaitsRefund()) {
+            return;
+        }
+        if (cents > pocket.left()) {
+            String reason = family.hasPhone() ? "NotEnoughLeft" : "CardHasLess";
+            books.mustFail(reason, cents, () -> shop.till().book(signedSale(shop, family, pocket, cents)));
+        } else if (open.getAndDecrement() > 0) {
+            books.mustWork(() -> {
+                long scanned = System.nanoTime();
+                Purchase purchase = buy(shop, family, pocket, cents);
+                tillNanos.add(System.nanoTime() - scanned);
+                if (random.nextInt(SALES_PER_REFUND) == 0) {
+                    regretted.add(purchase);
+                }
+            });
+        }
+    }
+
+    /** From the phone's code or the card's scan to "paid". Throws the refusal that the till shows. */
+    Purchase buy(StoryShop shop, StoryFamily family, Pocket pocket, long cents) {
+        Pay sale = family.card(pocket).isPresent()
+                ? signedSale(shop, family, pocket, cents)
+                : shop.till().sale(shop.till().consent(family.screen(pocket), pocket.scheme(), pocket.quantity(cents)));
+        return book(shop, pocket, sale, cents);
+    }
+
+    /** Sends a sale that a till has. */
+    Purchase book(StoryShop shop, Pocket pocket, Pay sale, long cents) {
+        PaymentId payment = shop.till().book(sale).payment();
+        return new Purchase(shop, payment, books.pay(pocket, shop.iban(), cents), cents);
+    }
+
+    /** A sale that the holder has signed, whatever is left: by card and PIN, or by a phone that skips the till's question. */
+    Pay signedSale(StoryShop shop, StoryFamily family, Pocket pocket, long cents) {
+        Optional<PinCard> card = family.card(pocket);
+        Signer key = card.isPresent()
+                ? card.get().key(pocket.scheme())
+                : family.phone().keyOf(pocket.right());
+        Signed<Pass> pass =
+                PaperDesk.exactPass(town, key, shop.account(), shop.details().trade(), pocket.quantity(cents));
+        Optional<Signed<PinCheck>> check = card.map(held -> checkPin(shop, new CheckPin(pass, held.pin())));
+        return new Pay(pass, check, pass.statement().product(), pass.statement().amount(), Optional.empty());
+    }
+
+    /** If a restart has lost the answer, the holder types the PIN again. */
+    private static Signed<PinCheck> checkPin(StoryShop shop, CheckPin check) {
+        try {
+            return shop.till().client().call(check);
+        } catch (OperationRejectedException e) {
+            if (!e.getMessage().equals("AlreadyReceived")) {
+                throw e;
+            }
+            return shop.till().client().call(check);
+        }
+    }
+
+    /** A sale with a coupon, not yet sent. */
+    Pay couponSale(StoryShop shop, PrintedCode coupon, Quantity amount) {
+        return PaperDesk.couponSale(town, coupon, shop.account(), shop.details().trade(), amount);
+    }
+
+    /** The shops give back half of each regretted purchase, or the whole visit. */
+    void refundRegretted() {
+        Map<StoryShop, List<Purchase>> byShop = regretted.stream().collect(Collectors.groupingBy(Purchase::shop));
+        regretted.clear();
+        Lanes.forEach(
+                byShop.values(),
+                purchases -> purchases.forEach(purchase -> {
+                    boolean isVisit = purchase.shop().scheme().equals(people.stadjerspas());
+                    books.mustWork(() -> refund(purchase, isVisit ? purchase.cents() : purchase.cents() / 2));
+                }));
+    }
+
+    void refund(Purchase purchase, long cents) {
+        purchase.shop()
+                .till()
+                .refund(purchase.payment(), purchase.booked().pocket().quantity(cents));
+        books.refund(purchase.booked(), cents);
+    }
+
+    /** Percentiles of the time of a daily payment. */
+    Map<String, Long> tillMillis() {
+        long[] times = tillNanos.stream()
+                .mapToLong(TimeUnit.NANOSECONDS::toMillis)
+                .sorted()
+                .toArray();
+        Map<String, Long> percentiles = new LinkedHashMap<>();
+        for (int percent : List.of(50, 95, 99)) {
+            percentiles.put("p" + percent, times[times.length * percent / 100]);
+        }
+        percentiles.put("max", times[times.length - 1]);
+        return percentiles;
+    }
+}

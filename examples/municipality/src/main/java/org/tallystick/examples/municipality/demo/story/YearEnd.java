@@ -1,0 +1,129 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.api.BlockRef;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.audit.AuditOperations.SchemeBooks;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.story.Population.Part;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.model.Amount;
+
+/** After the last payout: the books are compared with the ledger, and a family is erased. */
+record YearEnd(Scene scene) {
+    /** A family cannot be erased within 90 days of its last payout. */
+    private static final Duration QUIET_TIME = Duration.ofDays(92);
+
+    /** An erasure can be called off for 72 hours. */
+    private static final Duration CALL_OFF_TIME = Duration.ofDays(4);
+
+    /** Compares each right, and the auditor's totals and books. Returns the auditor's totals. */
+    Budget compareBooks() {
+        MadeUpTown town = scene.town();
+        SecondBooks books = scene.books();
+        town.catchUp();
+        for (Pocket pocket : books.pockets()) {
+            Right right =
+                    town.ledger().query(new RightOf(pocket.right())).join().orElseThrow();
+            books.compare(
+                    "the right " + pocket.right(),
+                    pocket.left(),
+                    right.budget().left().units());
+        }
+
+        List<Budget> budgets = town.auditor().call(new ListSchemes()).stream()
+                .filter(listed -> scene.people().schemes().contains(listed.scheme()))
+                .map(listed -> listed.plan().orElseThrow().totals())
+                .toList();
+        Budget totals = new Budget(
+                sum(budgets, Budget::granted),
+                sum(budgets, Budget::reserved),
+                sum(budgets, Budget::paid),
+                sum(budgets, Budget::refunded));
+        books.compare("the auditor's totals", books.totals(), totals);
+
+        long debited = 0;
+        for (Scheme scheme : scene.people().schemes()) {
+            SchemeBooks audited = town.auditor().call(new ShowBooks(scheme));
+            books.compare("the auditor's difference in " + scheme.name(), 0L, audited.difference());
+            debited += audited.debited();
+        }
+        long paidOnce = scene.payday().paid() - books.paidTwice();
+        books.compare("debited at the bank", paidOnce, debited);
+        books.compare(
+                "granted, less what is left",
+                paidOnce,
+                totals.granted().minus(totals.left()).units());
+        return totals;
+    }
+
+    private static Amount sum(List<Budget> budgets, Function<Budget, Amount> part) {
+        return budgets.stream().map(part).reduce(Amount.ZERO, Amount::plus);
+    }
+
+    /** Returns the number of the erasure, when all nodes that hold dossiers now have confirmed it. */
+    long eraseAFamily() {
+        MadeUpTown town = scene.town();
+        StoryFamily family = scene.people().family(Part.UNLUCKY);
+        town.advance(QUIET_TIME);
+        town.carryOut(new EraseFamily(family.id()));
+        long number = town.officer(0).call(new ListErasures(Optional.empty())).stream()
+                .map(ErasureReceipt::order)
+                .filter(order -> order.cause() == ErasureCause.ORGANISATION)
+                .findFirst()
+                .orElseThrow()
+                .number();
+        town.advance(CALL_OFF_TIME);
+        Patience.await(
+                "the receipt of the erasure",
+                () -> town.ledger()
+                        .query(new ReceiptOf(number))
+                        .join()
+                        .orElseThrow()
+                        .missing()
+                        .isEmpty());
+        town.catchUp();
+        scene.books()
+                .compare(
+                        "the erased family",
+                        List.of(),
+                        town.officer(0).call(new FindFamilies(family.home().number())));
+        return number;
+    }
+
+    /** Whether each node has the same state after the last block. */
+    boolean rootsEqual() {
+        BlockRef head = scene.town().ledger().head();
+        return MadeUpTown.ORGANISATIONS.stream()
+                .map(name -> new NodeReader(scene.town(), name).get("/v1/blocks/" + head.height()))
+                .allMatch(block -> block.contains(head.stateRoot().toHex()));
+    }
+
+    /** Closes the town. Returns how much was found in which place. */
+    Map<String, Long> searchPersonalData() throws IOException {
+        List<String> personal = scene.people().personalData();
+        long planted = new TextSearch(personal).count(personal.toString());
+        scene.books().compare("the search finds planted data", true, planted >= personal.size());
+        PersonalDataSearch search = new PersonalDataSearch(personal);
+        search.inLedger(scene.town());
+        scene.town().close();
+        search.inFiles(scene.town().directory());
+        return search.findings();
+    }
+}

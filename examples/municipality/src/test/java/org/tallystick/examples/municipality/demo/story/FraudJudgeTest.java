@@ -1,0 +1,78 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Operation;
+import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
+
+class FraudJudgeTest {
+    private final AtomicLong money = new AtomicLong();
+    private final FraudJudge judge = new FraudJudge(money::get);
+    private final FraudJudge.Trial trial = judge.trial("shop/test", "Something");
+
+    private static void refuse(String reason) {
+        throw Operation.refusal(reason);
+    }
+
+    private void assertVerdict(FraudVerdict verdict, String evidence) {
+        assertThat(judge.attempts()).containsExactly(new FraudAttempt("shop/test", "Something", verdict, evidence));
+    }
+
+    @Test
+    void theExpectedRefusalWithoutMoneyMovingIsRefused() {
+        trial.mustBeRefused("Suspended", () -> refuse("Suspended"));
+        assertVerdict(FraudVerdict.REFUSED, "Suspended");
+    }
+
+    @Test
+    void anAttemptThatGoesThroughIsUnseen() {
+        trial.mustBeRefused("Suspended", () -> {});
+        assertVerdict(FraudVerdict.UNSEEN, "it was not refused");
+    }
+
+    @Test
+    void aRefusalForAnotherReasonProvesNothing() {
+        trial.mustBeRefused("Suspended", () -> refuse("NotFound"));
+        assertVerdict(FraudVerdict.UNSEEN, "refused with NotFound instead of Suspended");
+    }
+
+    @Test
+    void aRefusalAfterMoneyHasMovedIsUnseen() {
+        trial.mustBeRefused("Suspended", () -> {
+            money.incrementAndGet();
+            refuse("Suspended");
+        });
+        assertVerdict(FraudVerdict.UNSEEN, "refused, but money has moved");
+    }
+
+    @Test
+    void aRefusalWithAnotherGainIsUnseen() {
+        trial.mustBeRefused("Suspended", () -> refuse("Suspended"), refusal -> Optional.of("it tells the balance"));
+        assertVerdict(FraudVerdict.UNSEEN, "it tells the balance");
+    }
+
+    @Test
+    void aDeedWithATraceIsSeen() {
+        trial.mustBeSeen(money::incrementAndGet, cents -> Optional.of(cents + " cent"));
+        assertVerdict(FraudVerdict.SEEN, "1 cent");
+    }
+
+    @Test
+    void aDeedWithoutATraceIsUnseen() {
+        trial.mustBeSeen(money::incrementAndGet, cents -> Optional.empty());
+        assertVerdict(FraudVerdict.UNSEEN, "the auditor's pages do not show it");
+    }
+
+    @Test
+    void aDeedThatStopsHalfWayProvesNothing() {
+        trial.mustBeSeen(
+                () -> {
+                    throw Operation.refusal("NotFound");
+                },
+                any -> Optional.of("an old trace"));
+        assertVerdict(FraudVerdict.UNSEEN, "stopped half-way by NotFound");
+    }
+}
