@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import org.tallystick.application.signin.StaffSignIn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,11 +78,12 @@ final class LimitedIssuer {
                     new AccessContract.Holder(Entitlement.ISSUER, issuer, scheme.name()),
                     new AccessContract.Terms(Optional.empty(), ONE_RIGHT)));
         }
+        ApplicationClient registrar = town.client(town.signer(StaffSignIn.SIGNER));
         for (PrivateKey trainee : trainees) {
             AccountId account = AccountCodec.idOf(trainee.publicKey());
             calls.add(new AccessContract.Grant(
                     new AccessContract.Holder(ROLE, account, MadeUpTown.TOWN), AccessContract.Terms.UNLIMITED));
-            calls.add(new Enrol(MadeUpTown.TOWN, account, Secrets.random()));
+            RawCalls.send(town, registrar, new Enrol(MadeUpTown.TOWN, account, Secrets.random()));
         }
         town.decide(calls.toArray(Call<?>[]::new));
     }
