@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.demo.story;
 
-import org.tallystick.application.signin.StaffSignIn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
+import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
