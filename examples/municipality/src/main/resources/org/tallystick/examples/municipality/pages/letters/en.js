@@ -15,7 +15,7 @@ export default {
   'runs.notOpened': 'Asked on {at:moment}; approved, not printed',
   'runs.early': 'Used before the post could arrive: {count}',
   'runs.notified': 'Notices by {name}',
-  'runs.notNotified': 'Another officer must send the notices',
+  'runs.notNotified': 'No notices yet',
   'runs.seen': 'Codes seen: {count}',
   'runs.family': 'Family {id}',
   'runs.used': 'used on {at}',

@@ -16,7 +16,7 @@ export default {
   'runs.notOpened': 'Gevraagd op {at:moment}; goedgekeurd, niet afgedrukt',
   'runs.early': 'Gebruikt voordat de post er kon zijn: {count}',
   'runs.notified': 'Controlebrieven door {name}',
-  'runs.notNotified': 'Een ander moet de controlebrieven sturen',
+  'runs.notNotified': 'Nog geen controlebrieven',
   'runs.seen': 'Geziene codes: {count}',
   'runs.family': 'Gezin {id}',
   'runs.used': 'gebruikt op {at}',
