@@ -1,19 +1,60 @@
 // The auditor's desk, at the auditor's own node.
 /** @import { Screen } from '../kit/router.js' */
+import { card, lines, link } from '../kit/kit.js';
 import { oversightScreens } from '../kit/oversight.js';
+import { staffList } from '../kit/sign-in/staff-screen.js';
 import { audit as letters } from '../letters/screens.js';
-import { audit as payouts } from '../payouts/screens.js';
+import { audit as paper } from '../paper/screens.js';
 import { audit as requests } from '../requests/screens.js';
 import '../roles/order-texts.js';
+import { audit as shops } from '../shops/screens.js';
+import { drawAccounts, drawPayee } from './accounts.js';
+import { drawBreakdown } from './breakdown.js';
+import { drawFindings } from './findings.js';
+import { drawLines, drawRight } from './lines.js';
+import { drawPeriod, drawPeriods } from './payouts.js';
+import { t } from './texts.js';
+import { drawTotals } from './totals.js';
 
 export * from '../kit/staff.js';
 
+/** @returns {string} */
+export function name() {
+  return t('role.name');
+}
+
+/**
+ * The screens that share the last tab. Those with a `tab` are listed on it.
+ * @type {Record<string, Screen>}
+ */
+const FURTHER = {
+  ...requests,
+  ...shops,
+  ...paper,
+  ...letters,
+  staff: { tab: t('role.staff'), title: t('role.staff'), draw: () => staffList({ ofAudited: true }) },
+  'own-staff': { tab: t('role.ownStaff'), title: t('role.ownStaff'), draw: () => staffList() },
+};
+
+function drawMore() {
+  const listed = Object.entries(FURTHER).filter(([, { tab }]) => tab);
+  return card(null, lines(listed.map(([path, { title }]) => link(`audit/${path}`, title))));
+}
+
 /** @type {Record<string, Screen>} */
 export const screens = {
-  ...letters,
-  ...requests,
-  ...payouts,
-  '': oversightScreens.approvals,
-  order: oversightScreens.order,
-  journal: oversightScreens.journal,
+  '': { tab: t('findings.title'), title: t('findings.title'), draw: drawFindings },
+  totals: { tab: t('totals.title'), title: t('totals.title'), draw: drawTotals },
+  parts: { under: 'totals', title: t('breakdown.title'), draw: drawBreakdown },
+  lines: { under: 'totals', title: t('lines.title'), draw: drawLines },
+  right: { under: 'totals', title: t('right.title'), draw: drawRight },
+  periods: { tab: t('payouts.title'), title: t('payouts.title'), draw: drawPeriods },
+  period: { under: 'periods', title: t('payouts.title'), draw: drawPeriod },
+  accounts: { tab: t('accounts.tab'), title: t('accounts.title'), draw: drawAccounts },
+  payee: { under: 'accounts', title: t('payee.title'), draw: drawPayee },
+  ...oversightScreens,
+  more: { tab: t('role.more'), title: t('role.more'), draw: drawMore },
+  ...Object.fromEntries(
+    Object.entries(FURTHER).map(([path, { title, draw }]) => [path, { under: 'more', title, draw }]),
+  ),
 };

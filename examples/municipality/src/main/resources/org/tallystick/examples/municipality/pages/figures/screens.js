@@ -1,5 +1,7 @@
 // The screens that this folder adds to a role.
 /** @import { Screen } from '../kit/router.js' */
+import { drawFigures } from './charts.js';
+import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const office = {};
+export const office = { figures: { under: '', title: t('figures.title'), draw: drawFigures } };

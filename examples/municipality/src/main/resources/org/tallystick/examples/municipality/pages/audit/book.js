@@ -1,0 +1,126 @@
+// The book of a scheme: its proven totals, and the node's lists of what makes them up.
+/** @import { Summary } from '../kit/orders.js' */
+/** @import { Party } from './names.js' */
+import { listSchemes } from '../common/town.js';
+import { ensure, read, refuse, session, sum } from '../kit/kit.js';
+
+/** @typedef {'GRANTED' | 'PAID' | 'REFUNDED'} Posting */
+/** @typedef {'PHONE' | 'PHONE_OFFLINE' | 'CARD_AND_PIN' | 'COUPON' | 'CLAIM' | 'ORDER'} Basis */
+
+/**
+ * @typedef {object} Book
+ * @property {{name: string}} scheme
+ * @property {string} title
+ * @property {boolean} hasEnded
+ * @property {number} price the cents of one unit
+ * @property {Record<Posting, number>} totals in cents
+ * @property {{height: string, time: string, signers: string[], validators: number}} proof of the totals
+ */
+
+/**
+ * As `AuditOperations.BookLine`.
+ * @typedef {object} Line
+ * @property {string} key
+ * @property {string} at
+ * @property {number} height
+ * @property {string} transaction
+ * @property {number} cents
+ * @property {string} right
+ * @property {{source: string, number: number | string}} [payment]
+ * @property {string} [shop]
+ * @property {Basis} [basis]
+ * @property {string} [opening]
+ * @property {string} [order]
+ */
+
+/** @typedef {{lines: Line[], shops: Party[], orders: Summary[], hasMore: boolean}} LinePage */
+/** @typedef {{month: string, shop?: Party, basis?: Basis, lines: number, cents: number}} Part */
+/** @typedef {{month?: string, shop?: string, basis?: string, right?: string}} Filter */
+
+/** @type {Posting[]} */
+export const POSTINGS = ['GRANTED', 'PAID', 'REFUNDED'];
+
+const LARGEST_PAGE = 5_000;
+
+/**
+ * @param {unknown} condition that a list agrees with a proof
+ * @returns {asserts condition}
+ */
+export function ensureProven(condition) {
+  ensure(condition, 'NotProven');
+}
+
+/**
+ * @param {string | undefined} text from an address
+ * @returns {Posting}
+ */
+export function postingOf(text) {
+  return POSTINGS.find((posting) => posting === text) ?? refuse('NotFound');
+}
+
+/**
+ * @param {import('../common/town.js').ListedScheme} listed
+ * @returns {Promise<Book>}
+ */
+export async function proveBook({ scheme, offer, hasEnded }) {
+  const proof = await session.client.proveRow('entitlement', 'plans', scheme);
+  ensureProven(proof.value);
+  const { granted, paid, refunded } = proof.value.totals;
+  const totals = { GRANTED: Number(granted), PAID: Number(paid), REFUNDED: Number(refunded) };
+  return { scheme, title: offer.title, hasEnded, price: Number(proof.value.terms.rules.price), totals, proof };
+}
+
+/**
+ * @param {string} name of a scheme
+ * @returns {Promise<Book>}
+ */
+export async function loadBook(name) {
+  return proveBook((await listSchemes()).find(({ scheme }) => scheme.name === name) ?? refuse('NotFound'));
+}
+
+/**
+ * @param {Book} book
+ * @param {Posting} posting
+ * @returns {Promise<Part[]>}
+ * @throws NotProven unless they add up to the proven total
+ */
+export async function partsOf({ scheme, proof, totals }, posting) {
+  /** @type {Part[]} */
+  const parts = await read('DivideTotal', { scheme, posting, height: proof.height });
+  ensureProven(centsOf(parts) === totals[posting]);
+  return parts;
+}
+
+/**
+ * @param {Book} book
+ * @param {Posting} posting
+ * @param {Filter & {after?: string, max?: number}} wanted
+ * @returns {Promise<LinePage>}
+ */
+export function linesOf({ scheme, proof }, posting, wanted) {
+  return read('ListLines', { scheme, posting, height: proof.height, max: LARGEST_PAGE, ...wanted });
+}
+
+/**
+ * All pages of some lines.
+ * @param {Book} book
+ * @param {Posting} posting
+ * @param {Filter} filter
+ * @returns {AsyncGenerator<LinePage>}
+ */
+export async function* pagesOf(book, posting, filter) {
+  let after;
+  do {
+    const page = await linesOf(book, posting, { ...filter, after });
+    yield page;
+    after = page.hasMore ? page.lines.at(-1)?.key : undefined;
+  } while (after);
+}
+
+/**
+ * @param {{cents: number}[]} items
+ * @returns {number}
+ */
+export function centsOf(items) {
+  return sum(items.map(({ cents }) => cents));
+}
