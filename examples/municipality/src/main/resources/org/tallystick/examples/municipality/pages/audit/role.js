@@ -10,6 +10,7 @@ import '../roles/order-texts.js';
 import { audit as shops } from '../shops/screens.js';
 import { drawAccounts, drawPayee } from './accounts.js';
 import { drawBreakdown } from './breakdown.js';
+import { drawErased } from './erased.js';
 import { drawFindings } from './findings.js';
 import { drawLines, drawRight } from './lines.js';
 import { drawPeriod, drawPeriods } from './payouts.js';
@@ -29,6 +30,7 @@ export function name() {
  */
 const FURTHER = {
   ...requests,
+  erased: { tab: t('role.erasures'), title: t('role.erasures'), draw: drawErased },
   ...shops,
   ...paper,
   ...letters,

@@ -37,13 +37,24 @@ const CHECK_COMMAND = 'tallystick check-proof erasure-1.proof --genesis genesis.
  * @returns {Promise<Child>}
  */
 export function drawErasures({ before }) {
+  return erasureList(before, async () => new Map());
+}
+
+/**
+ * @param {string | undefined} before the number of an order
+ * @param {(numbers: number[]) => Promise<Map<number, Child>>} remarksOn gives what to show below some of the orders
+ * @returns {Promise<Child>}
+ */
+export function erasureList(before, remarksOn) {
   return live(async () => {
     /** @type {Receipt[]} */
     const receipts = await read('ListErasures', { before });
+    const remarks = await remarksOn(receipts.map(({ order }) => order.number));
+    const items = receipts.map((receipt) => [receiptLine(receipt), remarks.get(receipt.order.number)]);
     const older = receipts.length === PAGE && pathInRole('erased', { before: receipts[PAGE - 1].order.number });
     return card(
       null,
-      lines(receipts.map(receiptLine), t('erasures.none')),
+      lines(items, t('erasures.none')),
       older && row(linkButton(older, t('common.older'))),
       el('small', t('erasures.howToCheck'), ' ', el('code', CHECK_COMMAND)),
     );

@@ -3,6 +3,7 @@ export default {
   'schemes.none': 'No scheme is running.',
   'schemes.earlier': 'Schemes that have ended ({count})',
   'schemes.upload': 'Upload a list',
+  'schemes.charts': 'Charts',
   'schemes.change': 'Change',
   'schemes.budget': 'Budget',
   'schemes.granted': 'Granted',

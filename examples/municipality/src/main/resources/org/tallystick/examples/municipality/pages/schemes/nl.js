@@ -3,6 +3,7 @@ export default {
   'schemes.none': 'Er loopt geen regeling.',
   'schemes.earlier': 'Afgelopen regelingen ({count})',
   'schemes.upload': 'Lijst inlezen',
+  'schemes.charts': 'Grafieken',
   'schemes.change': 'Wijzig',
   'schemes.budget': 'Budget',
   'schemes.granted': 'Toegekend',

@@ -2,6 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Plan } from '../common/town.js' */
 import { listSchemes } from '../common/town.js';
+import { schemeCharts } from '../figures/charts.js';
 import { badge, disclosure, el, facts, formatMoney, linkButton, pathTo, row, spread } from '../kit/kit.js';
 import { describeRules } from './rules.js';
 import { t } from './texts.js';
@@ -14,24 +15,35 @@ export async function drawSchemes() {
   return [
     running.length > 0 ? tiles(running) : el('p.lead', t('schemes.none')),
     row(linkButton('office/new-scheme', t('newScheme.title'), { primary: running.length === 0 })),
+    running.length > 0 && (await schemeCharts(mostGranted(running))),
     ended.length > 0 && disclosure(t('schemes.earlier', { count: ended.length }), tiles(ended)),
   ];
+}
+
+/** @param {ListedScheme[]} schemes at least one */
+function mostGranted(schemes) {
+  return schemes.toSorted((one, other) => (other.plan?.totals.granted ?? 0) - (one.plan?.totals.granted ?? 0))[0];
+}
+
+/** @param {ListedScheme} listed */
+function chartsLink({ scheme }) {
+  return linkButton(pathTo('office/figures', { scheme: scheme.name }), t('schemes.charts'));
 }
 
 /** @param {ListedScheme[]} schemes */
 function tiles(schemes) {
   return el(
     'div.scheme-tiles',
-    schemes.map((listed) => schemeCard(listed, !listed.hasEnded && actions(listed))),
+    schemes.map((listed) => schemeCard(listed, row(!listed.hasEnded && actions(listed), chartsLink(listed)))),
   );
 }
 
 /** @param {ListedScheme} listed */
 function actions({ scheme }) {
-  return row(
+  return [
     linkButton(pathTo('office/list', { scheme: scheme.name }), t('schemes.upload'), { primary: true }),
     linkButton(pathTo('office/scheme', { name: scheme.name }), t('schemes.change')),
-  );
+  ];
 }
 
 /**
