@@ -1,5 +1,13 @@
 package org.tallystick.acceptance;
 
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.demo.Treasury;
+
 import org.junit.jupiter.api.BeforeEach;
 import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +76,10 @@ class TownAuditIT extends TownBrowser {
         Pay theft = PaperDesk.couponSale(town, coupon, twin.client().account(), Trade.BICYCLES, Quantity.cents(18_950));
         phone.complain(twin.book(theft).payment(), "Dit waren wij niet");
         Shopkeepers.change(town, real.client().account(), details.withIban(Shopkeepers.iban("5550002222")));
-        //BANK
+        Treasury treasury = new Treasury(town);
+        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        period = treasury.payOut(bank, scheme);
+        treasury.settle(Optional.empty(), Settlement.RETURNED, new PayoutId(period, new Payee(scheme, twin.client().account())));
         Shopkeepers.change(town, real.client().account(), details);
         Desk.erase(town, Residents.household(town, scheme).id());
         town.advance(Duration.ofDays(7));
@@ -91,7 +102,9 @@ class TownAuditIT extends TownBrowser {
             assertThat(page.locator("main > .note.bad").count()).as(screen).isZero();
             inspect(page, "town-audit-" + screen + "-" + language);
         }
-        //PERIOD
+        go(page, "audit/paid-out?period=" + period);
+        read(page, "Returned|Retour");
+        look(page, "5550002222", "audit-period");
     }
 
     private void followTotals(Page page) throws IOException {

@@ -26,7 +26,7 @@ const PERIODS = 50;
 
 /** @param {{period: number}} item */
 function periodLink({ period }) {
-  return link(pathTo('audit/period', { period }), t('payouts.number', { period }));
+  return link(pathTo('audit/paid-out', { period }), t('payouts.number', { period }));
 }
 
 /**

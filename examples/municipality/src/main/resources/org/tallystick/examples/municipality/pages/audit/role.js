@@ -51,7 +51,7 @@ export const screens = {
   lines: { under: 'totals', title: t('lines.title'), draw: drawLines },
   right: { under: 'totals', title: t('right.title'), draw: drawRight },
   periods: { tab: t('payouts.title'), title: t('payouts.title'), draw: drawPeriods },
-  period: { under: 'periods', title: t('payouts.title'), draw: drawPeriod },
+  'paid-out': { under: 'periods', title: t('payouts.title'), draw: drawPeriod },
   accounts: { tab: t('accounts.tab'), title: t('accounts.title'), draw: drawAccounts },
   payee: { under: 'accounts', title: t('payee.title'), draw: drawPayee },
   ...oversightScreens,
