@@ -45,8 +45,7 @@ record SchemeLines(Town town) {
               (select sum(debt) from ledger_entitlement_balances where scheme_name = s.name)
             from ledger_entitlement_plans s where s.name = ?""";
 
-    private static final String OF_PAYMENT = "ledger_entitlement_%s_events e left join ledger_entitlement_payments p"
-            + " on p.source = e.payment_source and p.number = e.payment_number";
+    private static final String SAME_PAYMENT = " on p.source = e.payment_source and p.number = e.payment_number";
 
     private static final String SHOP = "case when p.sale_payee <> p.sale_right then p.sale_payee end";
     private static final String LOCAL_TIME = "(e.block_time at time zone '" + Town.ZONE.getId() + "')";
@@ -57,8 +56,14 @@ record SchemeLines(Town town) {
             return table.equals("granted");
         }
 
-        String tables() {
-            return isGrant() ? "ledger_entitlement_granted_events e" : OF_PAYMENT.formatted(table);
+        /** A left join fixes where H2 begins: at the payments of one shop or right, or else at the events in their order. */
+        String tables(boolean isNarrow) {
+            String events = "ledger_entitlement_" + table + "_events e";
+            String payments = "ledger_entitlement_payments p";
+            if (isGrant()) {
+                return events;
+            }
+            return (isNarrow ? payments + " left join " + events : events + " left join " + payments) + SAME_PAYMENT;
         }
 
         String scheme() {
@@ -104,13 +109,9 @@ record SchemeLines(Town town) {
     }
 
     /** Nothing of a scheme happens before it is made, so the events of earlier years are not read. */
-    private Instant madeAt(Scheme scheme) {
-        String sql = "select min(block_time) from ledger_entitlement_scheme_set_events where scheme_name = ?";
-        return town.kit()
-                .lists()
-                .select(sql, row -> Columns.timeIfAny(row, 1), scheme.name())
-                .get(0)
-                .orElse(Instant.EPOCH);
+    private byte[] firstKey(Scheme scheme) {
+        String sql = "select row_key from ledger_entitlement_scheme_set_events where scheme_name = ? order by row_key limit 1";
+        return town.kit().lists().select(sql, row -> row.getBytes(1), scheme.name()).stream().findFirst().orElse(new byte[0]);
     }
 
     List<TotalPart> divide(DivideTotal asked) {
@@ -121,9 +122,9 @@ record SchemeLines(Town town) {
             String sql = "select y, m, shop, basis, count(*), sum(cents) from (select extract(year from " + LOCAL_TIME
                     + ") as y, extract(month from " + LOCAL_TIME + ") as m, "
                     + (source.isGrant() ? "'' as shop, '' as basis, " : SHOP + " as shop, p.sale_basis as basis, ")
-                    + source.cents() + " as cents from " + source.tables() + " where " + source.condition() + " and "
+                    + source.cents() + " as cents from " + source.tables(false) + " where " + source.condition() + " and "
                     + source.scheme()
-                    + " = ? and e.block_height <= ? and e.block_time >= ?) x group by y, m, shop, basis order by y, m";
+                    + " = ? and e.block_height <= ? and e.row_key > ?) x group by y, m, shop, basis order by y, m";
             parts.addAll(town.kit()
                     .lists()
                     .select(
@@ -138,7 +139,7 @@ record SchemeLines(Town town) {
                                     row.getLong(6)),
                             asked.scheme().name(),
                             asked.height(),
-                            madeAt(asked.scheme())));
+                            firstKey(asked.scheme())));
         }
         return parts;
     }
@@ -167,13 +168,12 @@ record SchemeLines(Town town) {
         Map<String, Object> where = new LinkedHashMap<>();
         where.put(source.scheme() + " = ?", asked.scheme().name());
         where.put("e.block_height <= ?", asked.height());
-        where.put("e.block_time >= ?", madeAt(asked.scheme()));
+        where.put("e.row_key > ?", asked.after().map(Bytes::toArray).orElseGet(() -> firstKey(asked.scheme())));
         asked.month().map(YearMonth::parse).ifPresent(month -> {
             where.put("e.block_time >= ?", Town.startOf(month.atDay(1)));
             where.put("e.block_time < ?", Town.startOf(month.plusMonths(1).atDay(1)));
         });
         asked.right().ifPresent(right -> where.put(source.right() + " = ?", right));
-        asked.after().ifPresent(key -> where.put("e.row_key > ?", key.toArray()));
         if (!source.isGrant()) {
             asked.shop().ifPresent(shop -> where.put("p.sale_payee = ?", shop));
             asked.basis().ifPresent(basis -> where.put("p.sale_basis = ?", basis));
@@ -182,7 +182,7 @@ record SchemeLines(Town town) {
                 "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents() + " as cents, "
                         + source.right() + " as holder"
                         + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
-                        + " from " + source.tables() + " where " + source.condition() + " and "
+                        + " from " + source.tables(asked.shop().isPresent() || asked.right().isPresent()) + " where " + source.condition() + " and "
                         + String.join(" and ", where.keySet())
                         + " order by e.row_key limit " + (asked.max() + 1);
         String ofLine =

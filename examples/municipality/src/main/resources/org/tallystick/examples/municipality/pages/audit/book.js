@@ -2,7 +2,7 @@
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Party } from './names.js' */
 import { listSchemes } from '../common/town.js';
-import { ensure, read, refuse, session, sum } from '../kit/kit.js';
+import { MINUTE, ensure, read, refuse, session, sum } from '../kit/kit.js';
 
 /** @typedef {'GRANTED' | 'PAID' | 'REFUNDED'} Posting */
 /** @typedef {'PHONE' | 'PHONE_OFFLINE' | 'CARD_AND_PIN' | 'COUPON' | 'CLAIM' | 'ORDER'} Basis */
@@ -42,6 +42,12 @@ export const POSTINGS = ['GRANTED', 'PAID', 'REFUNDED'];
 
 const LARGEST_PAGE = 5_000;
 
+/** For so long the screens below a total keep to one proof, so that leafing through them divides it only once. */
+const KEPT_FOR = 5 * MINUTE;
+
+/** @type {Map<string, {book: Book, until: number, parts: Map<Posting, Part[]>}>} by the name of the scheme */
+const kept = new Map();
+
 /**
  * @param {unknown} condition that a list agrees with a proof
  * @returns {asserts condition}
@@ -67,7 +73,14 @@ export async function proveBook({ scheme, offer, hasEnded }) {
   ensureProven(proof.value);
   const { granted, paid, refunded } = proof.value.totals;
   const totals = { GRANTED: Number(granted), PAID: Number(paid), REFUNDED: Number(refunded) };
-  return { scheme, title: offer.title, hasEnded, price: Number(proof.value.terms.rules.price), totals, proof };
+  const book = { scheme, title: offer.title, hasEnded, price: Number(proof.value.terms.rules.price), totals, proof };
+  kept.set(scheme.name, { book, until: performance.now() + KEPT_FOR, parts: new Map() });
+  return book;
+}
+
+/** Makes the next screens ask for new proofs. */
+export function forgetBooks() {
+  kept.clear();
 }
 
 /**
@@ -75,6 +88,10 @@ export async function proveBook({ scheme, offer, hasEnded }) {
  * @returns {Promise<Book>}
  */
 export async function loadBook(name) {
+  const last = kept.get(name);
+  if (last && performance.now() < last.until) {
+    return last.book;
+  }
   return proveBook((await listSchemes()).find(({ scheme }) => scheme.name === name) ?? refuse('NotFound'));
 }
 
@@ -84,10 +101,14 @@ export async function loadBook(name) {
  * @returns {Promise<Part[]>}
  * @throws NotProven unless they add up to the proven total
  */
-export async function partsOf({ scheme, proof, totals }, posting) {
+export async function partsOf(book, posting) {
+  const { scheme, proof, totals } = book;
+  const last = kept.get(scheme.name);
+  const known = last?.book === book ? last.parts : new Map();
   /** @type {Part[]} */
-  const parts = await read('DivideTotal', { scheme, posting, height: proof.height });
+  const parts = known.get(posting) ?? (await read('DivideTotal', { scheme, posting, height: proof.height }));
   ensureProven(centsOf(parts) === totals[posting]);
+  known.set(posting, parts);
   return parts;
 }
 

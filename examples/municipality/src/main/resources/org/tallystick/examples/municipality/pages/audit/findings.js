@@ -4,6 +4,7 @@
 /** @import { Party } from './names.js' */
 import { badge, card, commas, disclosure, el, facts, formatMoment, formatMoney, formatNumber } from '../kit/kit.js';
 import { lines, link, linkButton, note, pathTo, read, row, spread } from '../kit/kit.js';
+import { forgetBooks } from './book.js';
 import { orderLink, partyLink, personLink, yearRow } from './names.js';
 import { t } from './texts.js';
 
@@ -26,6 +27,7 @@ import { t } from './texts.js';
  * @returns {Promise<Child>}
  */
 export async function drawFindings({ until, rule, skip = '0' }) {
+  forgetBooks(); // the evidence of a finding may be newer than their proofs
   /** @type {{from: string, until: string, counts: Counted[], findings: Shown[], next?: number}} */
   const page = await read('ListFindings', { until, rule, skip: Number(skip) });
   const found = page.counts.filter((counted) => counted.count > 0 && (!rule || counted.rule === rule));
