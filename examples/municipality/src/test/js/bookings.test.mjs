@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { consentIn, countBookings } from '../../main/resources/org/tallystick/examples/municipality/pages/audit/bookings.js';
+import {
+  consentIn,
+  countBookings,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/audit/bookings.js';
 
 const BOOK = { scheme: { name: 'town/swimming/2027' }, price: 450 };
 const OLD = { source: 'aa', number: '1' };

@@ -21,7 +21,8 @@ function accountColumn(title, accountOf, ofFamily) {
   /** @type {(change: Change) => string} */
   const value = (change) => {
     const account = accountOf(change);
-    return account ? accountText(account) : change.payee.isShop ? t('accounts.first') : ofFamily;
+    const without = change.payee.isShop ? t('accounts.first') : ofFamily;
+    return account ? accountText(account) : without;
   };
   /** @type {(change: Change) => Child} */
   const show = (change) => {

@@ -4,7 +4,8 @@ export default {
   'role.staff': 'Staff of the town',
   'role.ownStaff': 'Our own staff',
   'role.erasures': 'Erasures',
-  'reason.NotProven': 'This list differs from the proofs. Do not rely on these figures, and tell the administrator of your node.',
+  'reason.NotProven':
+    'This list differs from the proofs. Do not rely on these figures, and tell the administrator of your node.',
   'names.right': 'Holder {id}',
   'names.unknownShop': 'Shop without a dossier ({id})',
   'names.both': '{first} and {second}',
@@ -12,7 +13,8 @@ export default {
   'names.year': 'From {from} to {until}',
   'names.yearBefore': 'The year before',
   'findings.title': 'Needs a look',
-  'findings.intro': 'Your own node applies fixed rules to the ledger. A finding is a reason to ask, and no proof of a wrong.',
+  'findings.intro':
+    'Your own node applies fixed rules to the ledger. A finding is a reason to ask, and no proof of a wrong.',
   'findings.none': 'The rules have found nothing. Take samples all the same.',
   'findings.quiet': 'Rules that have found nothing ({count})',
   'findings.more': 'Show more',
@@ -22,53 +24,73 @@ export default {
   'findings.orders': 'Orders',
   'findings.others': 'and {count} more',
   'rule.PAID_TO_UNKNOWN_ACCOUNT': 'Paid on an account that the shop did not have',
-  'advice.PAID_TO_UNKNOWN_ACCOUNT': "The payout names another account than the shop's dossier had then. Ask the bank where it went.",
+  'advice.PAID_TO_UNKNOWN_ACCOUNT':
+    "The payout names another account than the shop's dossier had then. Ask the bank where it went.",
   'rule.ORDER_NOT_FILED': 'An order outside the application',
-  'advice.ORDER_NOT_FILED': "Two officers have signed calls that the town's service never filed. Read its steps in the ledger.",
+  'advice.ORDER_NOT_FILED':
+    "Two officers have signed calls that the town's service never filed. Read its steps in the ledger.",
   'rule.ACCOUNT_CHANGED_BACK': 'An account was changed, and changed back',
   'advice.ACCOUNT_CHANGED_BACK': 'The amount is what was paid out in between. Ask the payee whether it arrived.',
   'rule.ERASED_SOON': 'A family was erased soon after a change',
-  'advice.ERASED_SOON': "It got paper or a new letter, or its dossier changed, in the 90 days before. Ask for the family's own request.",
+  'advice.ERASED_SOON':
+    "It got paper or a new letter, or its dossier changed, in the 90 days before. Ask for the family's own request.",
   'rule.SPENT_AT_NEW_SHOP': 'Paper or a new letter went to a new shop',
-  'advice.SPENT_AT_NEW_SHOP': 'Most of it was spent at one shop in its first 30 days. Ask the family, and check that the shop exists.',
+  'advice.SPENT_AT_NEW_SHOP':
+    'Most of it was spent at one shop in its first 30 days. Ask the family, and check that the shop exists.',
   'rule.SHOP_LIVES_ON_PAPER': 'A shop lives on paper and new letters',
-  'advice.SHOP_LIVES_ON_PAPER': 'More than half of its takings come from what officers had in their hands. Ask some of its customers.',
+  'advice.SHOP_LIVES_ON_PAPER':
+    'More than half of its takings come from what officers had in their hands. Ask some of its customers.',
   'rule.LOOK_ALIKE_SHOPS': 'Two shops have nearly the same name',
-  'advice.LOOK_ALIKE_SHOPS': 'They are paid on different accounts. Ask the older shop, named second, whether it knows the other.',
+  'advice.LOOK_ALIKE_SHOPS':
+    'They are paid on different accounts. Ask the older shop, named second, whether it knows the other.',
   'rule.SHARED_ACCOUNT': 'Two firms have had the same account',
   'advice.SHARED_ACCOUNT': 'Their numbers at the chamber of commerce differ. Find out whose account it is.',
   'rule.COMPLAINT': 'A family says: this was not us',
-  'advice.COMPLAINT': 'Closed complaints stay here too. Check that other officers than those involved have dealt with it.',
+  'advice.COMPLAINT':
+    'Closed complaints stay here too. Check that other officers than those involved have dealt with it.',
   'rule.PAID_AGAIN': 'Paid again after a return or rejection',
-  'advice.PAID_AGAIN': 'If the first payout did arrive, it has been paid twice. Compare with statements that you get from the bank ' + 'itself.',
+  'advice.PAID_AGAIN':
+    'If the first payout did arrive, it has been paid twice. Compare with statements that you get from the bank ' +
+    'itself.',
   'rule.ACCOUNT_CHANGED_BEFORE_PAYOUT': 'An account was changed just before a payout',
-  'advice.ACCOUNT_CHANGED_BEFORE_PAYOUT': 'For a shop: within 14 days. For a family: since its last payout. Ask the payee whether the new account is ' + 'theirs.',
+  'advice.ACCOUNT_CHANGED_BEFORE_PAYOUT':
+    'For a shop: within 14 days. For a family: since its last payout. Ask the payee whether the new account is ' +
+    'theirs.',
   'rule.FAMILY_CHANGED_AROUND_PAYOUT': "A family's dossier changed before and after a payout",
-  'advice.FAMILY_CHANGED_AROUND_PAYOUT': 'Both within 14 days. You cannot read what changed; have the town show you whether it was the account.',
+  'advice.FAMILY_CHANGED_AROUND_PAYOUT':
+    'Both within 14 days. You cannot read what changed; have the town show you whether it was the account.',
   'rule.SPENT_AT_ONCE': 'Paper or a new letter was spent at once',
-  'advice.SPENT_AT_ONCE': 'At least €100 within a day after officers made it. Ask the family whether it got it at the desk.',
+  'advice.SPENT_AT_ONCE':
+    'At least €100 within a day after officers made it. Ask the family whether it got it at the desk.',
   'rule.SETTLED_BY_HAND': 'A debit was booked by hand',
   'advice.SETTLED_BY_HAND': "The order has the officers' explanation. Look for the amount in the bank's own statement.",
   'rule.PAYOUT_RETURNED': 'Booked as returned or rejected',
   'advice.PAYOUT_RETURNED': 'The amount is owed again. Check with the bank that the town really has it.',
   'rule.PAYOUT_NOT_DEBITED': 'Payouts without a debit',
-  'advice.PAYOUT_NOT_DEBITED': 'They were ordered more than 14 days ago. Ask whether the file reached the bank, and was not changed.',
+  'advice.PAYOUT_NOT_DEBITED':
+    'They were ordered more than 14 days ago. Ask whether the file reached the bank, and was not changed.',
   'rule.REFUND_WRITTEN_OFF': 'A refund was written off',
-  'advice.REFUND_WRITTEN_OFF': 'The payee keeps the money, and the holder got it back from the budget. Read the explanation in the order.',
+  'advice.REFUND_WRITTEN_OFF':
+    'The payee keeps the money, and the holder got it back from the budget. Read the explanation in the order.',
   'rule.REFUND_UNCOVERED': 'A payee owes refunds',
-  'advice.REFUND_UNCOVERED': 'It has refunded sales for which it was paid already. The holders wait until it earns or repays the amount.',
+  'advice.REFUND_UNCOVERED':
+    'It has refunded sales for which it was paid already. The holders wait until it earns or repays the amount.',
   'rule.GRANT_RAISED': 'A grant was raised',
   'advice.GRANT_RAISED': 'Ask for the decision behind it.',
   'rule.CLOSED_PAIR': 'Two officers keep to each other',
-  'advice.CLOSED_PAIR': 'They approve each other in nine of ten orders, although they have colleagues. Take a sample of these.',
+  'advice.CLOSED_PAIR':
+    'They approve each other in nine of ten orders, although they have colleagues. Take a sample of these.',
   'rule.NEW_PERSON': 'A person who was never seen before',
-  'advice.NEW_PERSON': 'Enrolled after the work had begun, without a name, or with that of another. Ask personnel whether this ' + 'person exists.',
+  'advice.NEW_PERSON':
+    'Enrolled after the work had begun, without a name, or with that of another. Ask personnel whether this ' +
+    'person exists.',
   'rule.ORDER_REJECTED': 'An order was rejected',
   'advice.ORDER_REJECTED': 'A colleague has refused it, or it was stopped after its approval. Ask why.',
   'rule.STEPS_FAILED': 'Steps of an order have failed',
   'advice.STEPS_FAILED': 'The ledger has refused something that two officers approved. The order gives the reasons.',
   'totals.title': 'Totals',
-  'totals.intro': "This browser has checked each total against the validators' signatures. Choose one to see what makes it up.",
+  'totals.intro':
+    "This browser has checked each total against the validators' signatures. Choose one to see what makes it up.",
   'totals.proven': 'Proven',
   'totals.signedBy': 'As of {time}, signed by {signers} of {validators} validators.',
   'totals.export': 'Export the year',
@@ -114,7 +136,9 @@ export default {
   'lines.letterBy': 'letter by',
   'lines.showProof': 'Show the proof',
   'lines.checkAll': 'Check all lines',
-  'lines.allProven': 'All lines are proven ({count:number}): each was booked, in the way that it says. That does not prove who ' + 'held the phone or the paper.',
+  'lines.allProven':
+    'All lines are proven ({count:number}): each was booked, in the way that it says. That does not prove who ' +
+    'held the phone or the paper.',
   'right.title': 'One holder',
   'right.intro': 'Only the town knows who has this pseudonym:',
   'evidence.block': 'Final in block {height}.',
@@ -123,12 +147,19 @@ export default {
   'evidence.refund': "The holder got this back from the payee's earnings.",
   'evidence.refundByOrder': 'The holder got this back in an order of: {officers}.',
   'signed.PHONE': 'A phone signed for {most} at this shop. It was opened with a letter issued by: {officers}.',
-  'signed.PHONE_OFFLINE': 'A phone signed for at most {most}, and the shop chose the amount. It was opened with a letter issued by: ' + '{officers}.',
+  'signed.PHONE_OFFLINE':
+    'A phone signed for at most {most}, and the shop chose the amount. It was opened with a letter issued by: ' +
+    '{officers}.',
   'signed.CLAIM': 'A phone signed a claim of {most}. It was opened with a letter issued by: {officers}.',
-  'signed.COUPON': "No holder signed. Somebody with a coupon's code allowed {most}. The coupon was made by: {officers}.",
-  'signed.CARD_AND_PIN': "No holder signed. Somebody with a card's code allowed {most}, and the town's server says that the PIN was " + 'right. The card was made by: {officers}.',
+  'signed.COUPON':
+    "No holder signed. Somebody with a coupon's code allowed {most}. The coupon was made by: {officers}.",
+  'signed.CARD_AND_PIN':
+    "No holder signed. Somebody with a card's code allowed {most}, and the town's server says that the PIN was " +
+    'right. The card was made by: {officers}.',
   'payouts.title': 'Payouts',
-  'payouts.intro': "The ledger shows what two officers have ordered. What the bank did is the town's word: compare it with the " + "bank's own.",
+  'payouts.intro':
+    "The ledger shows what two officers have ordered. What the bank did is the town's word: compare it with the " +
+    "bank's own.",
   'payouts.none': 'Nothing has been paid out.',
   'payouts.period': 'Period',
   'payouts.number': 'Period {period}',
@@ -149,7 +180,9 @@ export default {
   'settlement.REJECTED': 'Rejected',
   'accounts.tab': 'Accounts',
   'accounts.title': 'Changes of accounts',
-  'accounts.intro': "A family's account is private. You see that it changed when a payout goes elsewhere than the one before, " + 'with the officers of that payout.',
+  'accounts.intro':
+    "A family's account is private. You see that it changed when a payout goes elsewhere than the one before, " +
+    'with the officers of that payout.',
   'accounts.none': 'No account was changed in this year.',
   'accounts.before': 'Before',
   'accounts.after': 'After',

@@ -66,7 +66,9 @@ function ruleCard({ rule, count }, shown, below) {
 function evidence({ finding: { at, cents, accounts, orders: all, periods }, parties, orders, persons }) {
   /** @type {(left: number) => Child[]} */
   const rest = (left) => (left > 0 ? [t('findings.others', { count: left })] : []);
-  const ofPeriods = periods.map((period) => link(pathTo('audit/paid-out', { period }), t('payouts.number', { period })));
+  const ofPeriods = periods.map((period) =>
+    link(pathTo('audit/paid-out', { period }), t('payouts.number', { period })),
+  );
   const ofOrders = [...orders.map(orderLink), ...rest(all.length - orders.length)];
   const pairs = [
     parties.length > 0 && [

@@ -25,7 +25,10 @@ export async function drawLines(parameters, signal) {
   const book = await loadBook(scheme);
   const posting = postingOf(parameters.posting);
   const filter = { month, shop, basis };
-  const [all, page] = await Promise.all([partsOf(book, posting), linesOf(book, posting, { ...filter, after, max: PAGE })]);
+  const [all, page] = await Promise.all([
+    partsOf(book, posting),
+    linesOf(book, posting, { ...filter, after, max: PAGE }),
+  ]);
   const chosen = DIVISIONS.filter(({ by }) => filter[by]);
   const parts = all.filter((part) => chosen.every(({ by, key }) => key(part) === filter[by]));
   const labels = parts.length > 0 ? chosen.map(({ label }) => label(parts[0])) : [];

@@ -4,7 +4,8 @@ export default {
   'role.staff': 'Medewerkers van de gemeente',
   'role.ownStaff': 'Onze eigen medewerkers',
   'role.erasures': 'Gewiste gegevens',
-  'reason.NotProven': 'Deze lijst wijkt af van de bewijzen. Vertrouw deze cijfers niet, en meld het aan de beheerder van uw node.',
+  'reason.NotProven':
+    'Deze lijst wijkt af van de bewijzen. Vertrouw deze cijfers niet, en meld het aan de beheerder van uw node.',
   'names.right': 'Houder {id}',
   'names.unknownShop': 'Winkel zonder dossier ({id})',
   'names.both': '{first} en {second}',
@@ -12,7 +13,9 @@ export default {
   'names.year': 'Van {from} tot en met {until}',
   'names.yearBefore': 'Het jaar ervoor',
   'findings.title': 'Vraagt aandacht',
-  'findings.intro': 'Uw eigen node past vaste regels toe op het grootboek. Een bevinding is een reden om te vragen, geen bewijs ' + 'van een fout.',
+  'findings.intro':
+    'Uw eigen node past vaste regels toe op het grootboek. Een bevinding is een reden om te vragen, geen bewijs ' +
+    'van een fout.',
   'findings.none': 'De regels hebben niets gevonden. Neem toch steekproeven.',
   'findings.quiet': 'Regels die niets hebben gevonden ({count})',
   'findings.more': 'Toon meer',
@@ -22,53 +25,85 @@ export default {
   'findings.orders': 'Opdrachten',
   'findings.others': 'en nog {count}',
   'rule.PAID_TO_UNKNOWN_ACCOUNT': 'Betaald op een rekening die de winkel niet had',
-  'advice.PAID_TO_UNKNOWN_ACCOUNT': 'De uitbetaling noemt een andere rekening dan toen in het dossier van de winkel stond. Vraag de bank waar ' + 'het geld heen ging.',
+  'advice.PAID_TO_UNKNOWN_ACCOUNT':
+    'De uitbetaling noemt een andere rekening dan toen in het dossier van de winkel stond. Vraag de bank waar ' +
+    'het geld heen ging.',
   'rule.ORDER_NOT_FILED': 'Een opdracht buiten de toepassing om',
-  'advice.ORDER_NOT_FILED': 'Twee medewerkers tekenden iets wat de dienst van de gemeente nooit heeft vastgelegd. Lees de stappen in het ' + 'grootboek.',
+  'advice.ORDER_NOT_FILED':
+    'Twee medewerkers tekenden iets wat de dienst van de gemeente nooit heeft vastgelegd. Lees de stappen in het ' +
+    'grootboek.',
   'rule.ACCOUNT_CHANGED_BACK': 'Een rekening is gewijzigd en weer teruggezet',
-  'advice.ACCOUNT_CHANGED_BACK': 'Het bedrag is wat er tussendoor is uitbetaald. Vraag de ontvanger of het is aangekomen.',
+  'advice.ACCOUNT_CHANGED_BACK':
+    'Het bedrag is wat er tussendoor is uitbetaald. Vraag de ontvanger of het is aangekomen.',
   'rule.ERASED_SOON': 'Een gezin is kort na een wijziging gewist',
-  'advice.ERASED_SOON': 'In de 90 dagen ervoor kreeg het papier of een nieuwe brief, of is het dossier gewijzigd. Vraag naar het ' + 'verzoek van het gezin zelf.',
+  'advice.ERASED_SOON':
+    'In de 90 dagen ervoor kreeg het papier of een nieuwe brief, of is het dossier gewijzigd. Vraag naar het ' +
+    'verzoek van het gezin zelf.',
   'rule.SPENT_AT_NEW_SHOP': 'Papier of een nieuwe brief ging naar een nieuwe winkel',
-  'advice.SPENT_AT_NEW_SHOP': 'Het meeste is bij één winkel besteed, in haar eerste 30 dagen. Vraag het na bij het gezin, en ga na of de ' + 'winkel bestaat.',
+  'advice.SPENT_AT_NEW_SHOP':
+    'Het meeste is bij één winkel besteed, in haar eerste 30 dagen. Vraag het na bij het gezin, en ga na of de ' +
+    'winkel bestaat.',
   'rule.SHOP_LIVES_ON_PAPER': 'Een winkel leeft van papier en nieuwe brieven',
-  'advice.SHOP_LIVES_ON_PAPER': 'Meer dan de helft van de omzet komt van wat medewerkers in handen hadden. Vraag het na bij enkele klanten.',
+  'advice.SHOP_LIVES_ON_PAPER':
+    'Meer dan de helft van de omzet komt van wat medewerkers in handen hadden. Vraag het na bij enkele klanten.',
   'rule.LOOK_ALIKE_SHOPS': 'Twee winkels hebben bijna dezelfde naam',
-  'advice.LOOK_ALIKE_SHOPS': 'Ze worden op verschillende rekeningen betaald. Vraag de oudste winkel, als tweede genoemd, of zij de andere ' + 'kent.',
+  'advice.LOOK_ALIKE_SHOPS':
+    'Ze worden op verschillende rekeningen betaald. Vraag de oudste winkel, als tweede genoemd, of zij de andere ' +
+    'kent.',
   'rule.SHARED_ACCOUNT': 'Twee bedrijven hadden dezelfde rekening',
   'advice.SHARED_ACCOUNT': 'Hun KvK-nummers verschillen. Zoek uit van wie de rekening is.',
   'rule.COMPLAINT': 'Een gezin zegt: dit waren wij niet',
-  'advice.COMPLAINT': 'Ook afgehandelde klachten blijven hier staan. Ga na of andere medewerkers dan de betrokkenen de klacht ' + 'hebben behandeld.',
+  'advice.COMPLAINT':
+    'Ook afgehandelde klachten blijven hier staan. Ga na of andere medewerkers dan de betrokkenen de klacht ' +
+    'hebben behandeld.',
   'rule.PAID_AGAIN': 'Opnieuw betaald na een retour of weigering',
-  'advice.PAID_AGAIN': 'Als de eerste uitbetaling wel is aangekomen, is er dubbel betaald. Vergelijk met afschriften die u van de ' + 'bank zelf krijgt.',
+  'advice.PAID_AGAIN':
+    'Als de eerste uitbetaling wel is aangekomen, is er dubbel betaald. Vergelijk met afschriften die u van de ' +
+    'bank zelf krijgt.',
   'rule.ACCOUNT_CHANGED_BEFORE_PAYOUT': 'Een rekening is vlak voor een uitbetaling gewijzigd',
-  'advice.ACCOUNT_CHANGED_BEFORE_PAYOUT': 'Bij een winkel: binnen 14 dagen. Bij een gezin: sinds de vorige uitbetaling. Vraag de ontvanger of de ' + 'nieuwe rekening klopt.',
+  'advice.ACCOUNT_CHANGED_BEFORE_PAYOUT':
+    'Bij een winkel: binnen 14 dagen. Bij een gezin: sinds de vorige uitbetaling. Vraag de ontvanger of de ' +
+    'nieuwe rekening klopt.',
   'rule.FAMILY_CHANGED_AROUND_PAYOUT': 'Een gezinsdossier is voor en na een uitbetaling gewijzigd',
-  'advice.FAMILY_CHANGED_AROUND_PAYOUT': 'Beide keren binnen 14 dagen. U kunt niet lezen wat er is gewijzigd; laat de gemeente tonen of het de ' + 'rekening was.',
+  'advice.FAMILY_CHANGED_AROUND_PAYOUT':
+    'Beide keren binnen 14 dagen. U kunt niet lezen wat er is gewijzigd; laat de gemeente tonen of het de ' +
+    'rekening was.',
   'rule.SPENT_AT_ONCE': 'Papier of een nieuwe brief is meteen besteed',
-  'advice.SPENT_AT_ONCE': 'Minstens € 100 binnen een dag nadat medewerkers het maakten. Vraag het gezin of het dit aan de balie heeft ' + 'gekregen.',
+  'advice.SPENT_AT_ONCE':
+    'Minstens € 100 binnen een dag nadat medewerkers het maakten. Vraag het gezin of het dit aan de balie heeft ' +
+    'gekregen.',
   'rule.SETTLED_BY_HAND': 'Een afschrijving is met de hand geboekt',
-  'advice.SETTLED_BY_HAND': 'In de opdracht staat de uitleg van de medewerkers. Zoek het bedrag op in het afschrift van de bank zelf.',
+  'advice.SETTLED_BY_HAND':
+    'In de opdracht staat de uitleg van de medewerkers. Zoek het bedrag op in het afschrift van de bank zelf.',
   'rule.PAYOUT_RETURNED': 'Geboekt als retour of geweigerd',
   'advice.PAYOUT_RETURNED': 'Het bedrag is opnieuw verschuldigd. Ga bij de bank na of de gemeente het echt heeft.',
   'rule.PAYOUT_NOT_DEBITED': 'Uitbetalingen zonder afschrijving',
-  'advice.PAYOUT_NOT_DEBITED': 'De opdracht is ouder dan 14 dagen. Vraag of het bestand bij de bank is aangekomen, en niet is veranderd.',
+  'advice.PAYOUT_NOT_DEBITED':
+    'De opdracht is ouder dan 14 dagen. Vraag of het bestand bij de bank is aangekomen, en niet is veranderd.',
   'rule.REFUND_WRITTEN_OFF': 'Een terugbetaling is afgeboekt',
-  'advice.REFUND_WRITTEN_OFF': 'De ontvanger houdt het geld, en de houder kreeg het terug uit het budget. Lees de uitleg in de opdracht.',
+  'advice.REFUND_WRITTEN_OFF':
+    'De ontvanger houdt het geld, en de houder kreeg het terug uit het budget. Lees de uitleg in de opdracht.',
   'rule.REFUND_UNCOVERED': 'Een ontvanger moet nog terugbetalen',
-  'advice.REFUND_UNCOVERED': 'De verkopen waren al uitbetaald. De houders wachten tot de ontvanger het bedrag verdient of terugstort.',
+  'advice.REFUND_UNCOVERED':
+    'De verkopen waren al uitbetaald. De houders wachten tot de ontvanger het bedrag verdient of terugstort.',
   'rule.GRANT_RAISED': 'Een toekenning is verhoogd',
   'advice.GRANT_RAISED': 'Vraag naar het besluit erachter.',
   'rule.CLOSED_PAIR': 'Twee medewerkers keuren vooral elkaar goed',
-  'advice.CLOSED_PAIR': "Negen van de tien opdrachten tekenen ze samen, terwijl er collega's zijn. Neem daaruit een steekproef.",
+  'advice.CLOSED_PAIR':
+    "Negen van de tien opdrachten tekenen ze samen, terwijl er collega's zijn. Neem daaruit een steekproef.",
   'rule.NEW_PERSON': 'Een persoon die niet eerder is gezien',
-  'advice.NEW_PERSON': 'Ingeschreven nadat het werk begon, zonder naam, of met de naam van een ander. Vraag personeelszaken of deze ' + 'persoon bestaat.',
+  'advice.NEW_PERSON':
+    'Ingeschreven nadat het werk begon, zonder naam, of met de naam van een ander. Vraag personeelszaken of deze ' +
+    'persoon bestaat.',
   'rule.ORDER_REJECTED': 'Een opdracht is afgewezen',
   'advice.ORDER_REJECTED': 'Een collega heeft haar geweigerd, of ze is na de goedkeuring gestopt. Vraag waarom.',
   'rule.STEPS_FAILED': 'Stappen van een opdracht zijn mislukt',
-  'advice.STEPS_FAILED': 'Het grootboek weigerde iets wat twee medewerkers hadden goedgekeurd. In de opdracht staan de redenen.',
+  'advice.STEPS_FAILED':
+    'Het grootboek weigerde iets wat twee medewerkers hadden goedgekeurd. In de opdracht staan de redenen.',
   'totals.title': 'Totalen',
-  'totals.intro': 'Deze browser heeft elk totaal gecontroleerd met de handtekeningen van de validators. Kies er een om te zien ' + 'waaruit het bestaat.',
+  'totals.intro':
+    'Deze browser heeft elk totaal gecontroleerd met de handtekeningen van de validators. Kies er een om te zien ' +
+    'waaruit het bestaat.',
   'totals.proven': 'Bewezen',
   'totals.signedBy': 'Stand van {time}, getekend door {signers} van de {validators} validators.',
   'totals.export': 'Exporteer het jaar',
@@ -114,7 +149,9 @@ export default {
   'lines.letterBy': 'brief van',
   'lines.showProof': 'Toon het bewijs',
   'lines.checkAll': 'Controleer alle regels',
-  'lines.allProven': 'Alle regels zijn bewezen ({count:number}): elke is geboekt zoals er staat. Dat bewijst niet wie de telefoon ' + 'of het papier had.',
+  'lines.allProven':
+    'Alle regels zijn bewezen ({count:number}): elke is geboekt zoals er staat. Dat bewijst niet wie de telefoon ' +
+    'of het papier had.',
   'right.title': 'Eén houder',
   'right.intro': 'Alleen de gemeente weet wie dit pseudoniem heeft:',
   'evidence.block': 'Definitief in blok {height}.',
@@ -123,12 +160,19 @@ export default {
   'evidence.refund': 'De houder kreeg dit terug uit de omzet van de ontvanger.',
   'evidence.refundByOrder': 'De houder kreeg dit terug in een opdracht van: {officers}.',
   'signed.PHONE': 'Een telefoon tekende voor {most} bij deze winkel. Die is geopend met een brief van: {officers}.',
-  'signed.PHONE_OFFLINE': 'Een telefoon tekende voor hoogstens {most}, en de winkel koos het bedrag. Die is geopend met een brief van: ' + '{officers}.',
+  'signed.PHONE_OFFLINE':
+    'Een telefoon tekende voor hoogstens {most}, en de winkel koos het bedrag. Die is geopend met een brief van: ' +
+    '{officers}.',
   'signed.CLAIM': 'Een telefoon tekende een declaratie van {most}. Die is geopend met een brief van: {officers}.',
-  'signed.COUPON': 'Geen houder tekende. Iemand met de code van een bon stond {most} toe. De bon is gemaakt door: {officers}.',
-  'signed.CARD_AND_PIN': 'Geen houder tekende. Iemand met de code van een pas stond {most} toe, en de server van de gemeente zegt dat ' + 'de pincode klopte. De pas is gemaakt door: {officers}.',
+  'signed.COUPON':
+    'Geen houder tekende. Iemand met de code van een bon stond {most} toe. De bon is gemaakt door: {officers}.',
+  'signed.CARD_AND_PIN':
+    'Geen houder tekende. Iemand met de code van een pas stond {most} toe, en de server van de gemeente zegt dat ' +
+    'de pincode klopte. De pas is gemaakt door: {officers}.',
   'payouts.title': 'Uitbetalingen',
-  'payouts.intro': 'Het grootboek toont wat twee medewerkers hebben opgedragen. Wat de bank deed, is het woord van de gemeente: ' + 'vergelijk het met dat van de bank zelf.',
+  'payouts.intro':
+    'Het grootboek toont wat twee medewerkers hebben opgedragen. Wat de bank deed, is het woord van de gemeente: ' +
+    'vergelijk het met dat van de bank zelf.',
   'payouts.none': 'Er is niets uitbetaald.',
   'payouts.period': 'Periode',
   'payouts.number': 'Periode {period}',
@@ -149,7 +193,9 @@ export default {
   'settlement.REJECTED': 'Geweigerd',
   'accounts.tab': 'Rekeningen',
   'accounts.title': 'Gewijzigde rekeningen',
-  'accounts.intro': 'De rekening van een gezin is niet zichtbaar. U ziet een wijziging zodra een uitbetaling ergens anders heen ' + 'gaat dan de vorige, met de medewerkers van die uitbetaling.',
+  'accounts.intro':
+    'De rekening van een gezin is niet zichtbaar. U ziet een wijziging zodra een uitbetaling ergens anders heen ' +
+    'gaat dan de vorige, met de medewerkers van die uitbetaling.',
   'accounts.none': 'In dit jaar is geen rekening gewijzigd.',
   'accounts.before': 'Voor',
   'accounts.after': 'Na',

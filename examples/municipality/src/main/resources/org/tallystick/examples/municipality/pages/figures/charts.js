@@ -63,7 +63,13 @@ function budgetCard({ offer, plan, last, hasEnded }, weeks) {
       [spent.name, formatMoney(totals.paid - totals.refunded)],
     ),
     end && el('p', el('b', t('budget.byTheEnd', { last, ...end }))),
-    lineChart({ title, ...axisOf(weeks), series: end ? [spent, forecast] : [spent], format: formatMoney, limit: granted }),
+    lineChart({
+      title,
+      ...axisOf(weeks),
+      series: end ? [spent, forecast] : [spent],
+      format: formatMoney,
+      limit: granted,
+    }),
     !hasEnded && el('p.soft', t(end ? 'budget.method' : 'budget.tooEarly')),
   );
 }
@@ -85,7 +91,7 @@ function useCard(past) {
  */
 function activationCard(past, used) {
   const title = t('activations.title');
-  const { rights, activated } = past[past.length - 1];
+  const { rights = 0, activated = 0 } = past[past.length - 1];
   const series = [
     { name: t('activations.activated'), values: past.map((week) => week.activated ?? null) },
     { name: t('activations.rights'), values: past.map((week) => week.rights ?? null) },

@@ -8,7 +8,9 @@ export default {
   'budget.spent': 'Spent',
   'budget.expected': 'Expected',
   'budget.byTheEnd': 'Expected by {last:day}: {likely:money}, with a band from {low:money} to {high:money}.',
-  'budget.method': 'The forecast continues the average of the last eight whole weeks, with a band from the quietest to the ' + 'busiest of them, and stops at what has been granted. It knows no seasons and no later grants.',
+  'budget.method':
+    'The forecast continues the average of the last eight whole weeks, with a band from the quietest to the ' +
+    'busiest of them, and stops at what has been granted. It knows no seasons and no later grants.',
   'budget.tooEarly': 'A forecast follows after two whole weeks.',
   'use.title': 'Use by week',
   'use.explained': 'What holders have paid, less refunds. The last week may not be over yet.',

@@ -22,7 +22,7 @@ export async function drawSchemes() {
 
 /** @param {ListedScheme[]} schemes at least one */
 function mostGranted(schemes) {
-  return schemes.toSorted((one, other) => (other.plan?.totals.granted ?? 0) - (one.plan?.totals.granted ?? 0))[0];
+  return schemes.toSorted((first, next) => (next.plan?.totals.granted ?? 0) - (first.plan?.totals.granted ?? 0))[0];
 }
 
 /** @param {ListedScheme} listed */
