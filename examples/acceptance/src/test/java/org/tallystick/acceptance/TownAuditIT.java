@@ -1,49 +1,49 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import java.util.Optional;
-import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
-import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
-import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.examples.municipality.demo.Treasury;
-
-import org.junit.jupiter.api.BeforeEach;
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.model.AccountId;
-import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.Desk;
-import java.time.Duration;
-import org.tallystick.examples.municipality.requests.CostClaim.Expense;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import com.microsoft.playwright.Page;
-import org.tallystick.examples.municipality.demo.PaperDesk;
-import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
-import org.tallystick.examples.municipality.demo.PayingPhone;
-import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.examples.municipality.demo.Phone;
-import org.tallystick.application.PrintedCode;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.demo.Residents.Resident;
-import org.tallystick.examples.municipality.demo.Residents;
-import com.microsoft.playwright.Route;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.application.Secrets;
-import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
-import org.tallystick.examples.municipality.demo.Shopkeepers;
-import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.demo.Till;
-import org.tallystick.examples.municipality.Trade;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.PayingPhone;
+import org.tallystick.examples.municipality.demo.Phone;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.demo.Treasury;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+import org.tallystick.model.AccountId;
 
-/** The auditor's screens at the auditor's own node, and the officer's charts, after two weeks with a theft. */
+/** The auditor's screens at the auditor's own node, and the officer's charts, after a theft by two officers. */
 class TownAuditIT extends TownBrowser {
     private static final String CHECK_ALL = "Check all lines|Controleer alle regels";
     private static final String ALL_PROVEN = "All lines are proven|Alle regels zijn bewezen";
@@ -54,35 +54,45 @@ class TownAuditIT extends TownBrowser {
     private static long period;
 
     @BeforeEach
-    void liveTwoWeeksOnce() {
+    void playATheftOnce() {
         if (scheme != null) {
             return;
         }
-        scheme = SchemeDesk.create(town, SchemeDesk.budget("Meedoen"));
+        LocalDate first = town.today().minusDays(20); // a browser cannot sign in once the town's clock has been moved
+        scheme = town.carryOut(new CreateScheme(
+                        SchemeDesk.budget("Meedoen"), first, first.plusYears(1), 100_000, 1, false, false))
+                .scheme();
         costs = SchemeDesk.create(town, SchemeDesk.bills("Schoolgeld"));
         Resident family = Residents.household(town, scheme, costs);
         AccountId right = family.right(scheme);
         ShopDetails details = Shopkeepers.details("Fietsen De Spaak", Trade.BICYCLES);
         Till real = new Till(town, Shopkeepers.admitted(town, details, scheme), Trade.BICYCLES);
         Phone phone = Phone.activate(town, family.letter());
-        PaymentId sale = real.pay(new PayingPhone(town, phone.keyOf(right)), scheme, Quantity.cents(2_000)).payment();
+        PaymentId sale = real.pay(new PayingPhone(town, phone.keyOf(right)), scheme, Quantity.cents(2_000))
+                .payment();
         real.refund(sale, Quantity.cents(950));
-        Caseworker.approve(town, "Klopt", phone.claim(family.right(costs), Expense.TRIP, 3_250).id());
+        Caseworker.approve(
+                town,
+                "Klopt",
+                phone.claim(family.right(costs), Expense.TRIP, 3_250).id());
         Caseworker.enterBill(town, family.right(costs), Expense.SCHOOL_FUND, 1_000);
-        town.advance(Duration.ofDays(8));
-        PrivateKey key = Shopkeepers.admitted(town, Shopkeepers.details("Fietsen de Spaak B.V.", Trade.BICYCLES), scheme);
+        PrivateKey key =
+                Shopkeepers.admitted(town, Shopkeepers.details("Fietsen de Spaak B.V.", Trade.BICYCLES), scheme);
         Till twin = new Till(town, key, Trade.BICYCLES);
-        PrintedCode coupon = PaperDesk.coupons(town, right, 1, Quantity.cents(20_000)).get(0);
+        PrintedCode coupon =
+                PaperDesk.coupons(town, right, 1, Quantity.cents(20_000)).get(0);
         Pay theft = PaperDesk.couponSale(town, coupon, twin.client().account(), Trade.BICYCLES, Quantity.cents(18_950));
         phone.complain(twin.book(theft).payment(), "Dit waren wij niet");
         Shopkeepers.change(town, real.client().account(), details.withIban(Shopkeepers.iban("5550002222")));
         Treasury treasury = new Treasury(town);
         MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
         period = treasury.payOut(bank, scheme);
-        treasury.settle(Optional.empty(), Settlement.RETURNED, new PayoutId(period, new Payee(scheme, twin.client().account())));
+        treasury.settle(
+                Optional.empty(),
+                Settlement.RETURNED,
+                new PayoutId(period, new Payee(scheme, twin.client().account())));
         Shopkeepers.change(town, real.client().account(), details);
         Desk.erase(town, Residents.household(town, scheme).id());
-        town.advance(Duration.ofDays(7));
     }
 
     @ParameterizedTest
@@ -97,7 +107,8 @@ class TownAuditIT extends TownBrowser {
         press(page, "Olga Visser and Omar Haddad|Olga Visser en Omar Haddad");
         look(page, "Omar Haddad", "audit-order");
         followTotals(page);
-        for (String screen : List.of("periods", "accounts", "approvals", "journal", "more", "erased", "staff", "complaints")) {
+        for (String screen :
+                List.of("periods", "accounts", "approvals", "journal", "more", "erased", "staff", "complaints")) {
             go(page, "audit/" + screen);
             assertThat(page.locator("main > .note.bad").count()).as(screen).isZero();
             inspect(page, "town-audit-" + screen + "-" + language);
@@ -111,13 +122,17 @@ class TownAuditIT extends TownBrowser {
         go(page, "audit/totals?scheme=" + scheme.name());
         press(page, "Where the money is: it adds up|Waar het geld is: het klopt");
         look(page, "Proven|Bewezen", "audit-totals");
-        assertThat(Files.readString(page.waitForDownload(() -> press(page, "Export the year|Exporteer het jaar")).path()))
+        assertThat(Files.readString(page.waitForDownload(() -> press(page, "Export the year|Exporteer het jaar"))
+                        .path()))
                 .contains(text("\"Paid\",\"189.50\"|\"Betaald\";\"189,50\""))
                 .contains(text("\"Coupon\",\"Olga Visser and Omar Haddad\"|\"Bon\";\"Olga Visser en Omar Haddad\""));
         press(page, "€.?209.50");
         look(page, "Fietsen de Spaak B.V.", "audit-parts");
         press(page, "Coupon|Bon", "Show the proof|Toon het bewijs");
-        look(page, "The coupon was made by: Olga Visser and Omar|De bon is gemaakt door: Olga Visser en Omar", "audit-lines");
+        look(
+                page,
+                "The coupon was made by: Olga Visser and Omar|De bon is gemaakt door: Olga Visser en Omar",
+                "audit-lines");
         read(page, "No holder signed|Geen houder tekende");
         press(page, "Holder .*|Houder .*");
         look(page, "Only the town knows|Alleen de gemeente weet", "audit-right");
@@ -136,9 +151,13 @@ class TownAuditIT extends TownBrowser {
                 list -> list.replace(":18950,", ":18949,").replace(":2000,", ":2001,"),
                 list -> list.replace("\"COUPON\"", "\"PHONE\""),
                 list -> list.replaceFirst("\\{\"key\".*?(\\{\"key\")", "$1"),
-                list -> list.replaceFirst("\"person\":\"\\w+", "\"person\":\"" + Secrets.random().toHex()));
+                list -> list.replaceFirst(
+                        "\"person\":\"\\w+", "\"person\":\"" + Secrets.random().toHex()));
         for (UnaryOperator<String> lie : lies) {
-            page.route("**/ListLines", route -> route.fulfill(new Route.FulfillOptions().setBody(lie.apply(route.fetch().text()))));
+            page.route(
+                    "**/ListLines",
+                    route -> route.fulfill(new Route.FulfillOptions()
+                            .setBody(lie.apply(route.fetch().text()))));
             checkAll(page, scheme, "PAID", DISTRUST);
             page.unroute("**/ListLines");
         }

@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.audit;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,8 +109,11 @@ record SchemeLines(Town town) {
 
     /** Nothing of a scheme happens before it is made, so the events of earlier years are not read. */
     private byte[] firstKey(Scheme scheme) {
-        String sql = "select row_key from ledger_entitlement_scheme_set_events where scheme_name = ? order by row_key limit 1";
-        return town.kit().lists().select(sql, row -> row.getBytes(1), scheme.name()).stream().findFirst().orElse(new byte[0]);
+        String sql =
+                "select row_key from ledger_entitlement_scheme_set_events where scheme_name = ? order by row_key limit 1";
+        return town.kit().lists().select(sql, row -> row.getBytes(1), scheme.name()).stream()
+                .findFirst()
+                .orElse(new byte[0]);
     }
 
     List<TotalPart> divide(DivideTotal asked) {
@@ -122,7 +124,8 @@ record SchemeLines(Town town) {
             String sql = "select y, m, shop, basis, count(*), sum(cents) from (select extract(year from " + LOCAL_TIME
                     + ") as y, extract(month from " + LOCAL_TIME + ") as m, "
                     + (source.isGrant() ? "'' as shop, '' as basis, " : SHOP + " as shop, p.sale_basis as basis, ")
-                    + source.cents() + " as cents from " + source.tables(false) + " where " + source.condition() + " and "
+                    + source.cents() + " as cents from " + source.tables(false) + " where " + source.condition()
+                    + " and "
                     + source.scheme()
                     + " = ? and e.block_height <= ? and e.row_key > ?) x group by y, m, shop, basis order by y, m";
             parts.addAll(town.kit()
@@ -178,13 +181,15 @@ record SchemeLines(Town town) {
             asked.shop().ifPresent(shop -> where.put("p.sale_payee = ?", shop));
             asked.basis().ifPresent(basis -> where.put("p.sale_basis = ?", basis));
         }
-        String page =
-                "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents() + " as cents, "
-                        + source.right() + " as holder"
-                        + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
-                        + " from " + source.tables(asked.shop().isPresent() || asked.right().isPresent()) + " where " + source.condition() + " and "
-                        + String.join(" and ", where.keySet())
-                        + " order by e.row_key limit " + (asked.max() + 1);
+        String page = "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents()
+                + " as cents, "
+                + source.right() + " as holder"
+                + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
+                + " from "
+                + source.tables(asked.shop().isPresent() || asked.right().isPresent()) + " where " + source.condition()
+                + " and "
+                + String.join(" and ", where.keySet())
+                + " order by e.row_key limit " + (asked.max() + 1);
         String ofLine =
                 "(select d.order_ from ledger_approvals_step_done_events d where d.transaction_id = x.transaction_id)";
         String opening = "(select f.transaction_id from ledger_entitlement_booked_events f"

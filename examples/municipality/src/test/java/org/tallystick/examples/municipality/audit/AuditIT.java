@@ -1,82 +1,81 @@
 package org.tallystick.examples.municipality.audit;
 
-import org.tallystick.api.AccountClient;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.approvals.ApprovalsContract.Approve;
-import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
-import org.tallystick.application.DossierContract.DossierId;
-import org.tallystick.contract.attachments.AttachmentRecords.Erase;
-import org.tallystick.model.Hash;
-import java.time.Instant;
-import org.tallystick.api.Ledger;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
-import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.contract.approvals.ApprovalsContract.Office;
-import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
-import org.tallystick.examples.municipality.demo.PayingPhone;
-import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
-import org.tallystick.examples.municipality.demo.Postroom;
-import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
-import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
-import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.contract.Signed;
-import org.tallystick.contract.Statement;
-import org.tallystick.application.DossierContract.StatusOf;
-import org.tallystick.contract.approvals.ApprovalsContract.Step;
-import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.Treasury;
-import org.tallystick.application.DossierContract.VersionId;
-import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.StatusOf;
+import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Approve;
+import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
+import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.audit.AuditOperations.BookLine;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
 import org.tallystick.examples.municipality.audit.AuditOperations.LinePage;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
 import org.tallystick.examples.municipality.audit.AuditOperations.Party;
 import org.tallystick.examples.municipality.audit.AuditOperations.Posting;
 import org.tallystick.examples.municipality.audit.AuditOperations.SchemeBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.TotalPart;
 import org.tallystick.examples.municipality.demo.AuditDesk;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
+import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.figures.FiguresPart.SchemeFigures;
 import org.tallystick.examples.municipality.figures.FiguresPart.ShowFigures;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** The auditor's operations, at the auditor's own node. */
 class AuditIT {
@@ -206,8 +205,10 @@ class AuditIT {
         ShopDetails details = Shopkeepers.details("Zwembad De Controle", Trade.SPORT);
         Till till = new Till(town, Shopkeepers.admitted(town, details, paid), Trade.SPORT);
         AccountId pool = till.client().account();
-        PrintedCode coupon = PaperDesk.coupons(town, swimmer, 1, Quantity.uses(2)).get(0);
-        PaymentId sale = till.book(PaperDesk.couponSale(town, coupon, pool, Trade.SPORT, Quantity.uses(2))).payment();
+        PrintedCode coupon =
+                PaperDesk.coupons(town, swimmer, 1, Quantity.uses(2)).get(0);
+        PaymentId sale = till.book(PaperDesk.couponSale(town, coupon, pool, Trade.SPORT, Quantity.uses(2)))
+                .payment();
         Treasury treasury = new Treasury(town);
         PayoutId first = new PayoutId(treasury.closePeriod(paid), new Payee(paid, pool));
         treasury.settle(Optional.empty(), Settlement.DEBITED, first);
@@ -217,17 +218,32 @@ class AuditIT {
         till.refund(sale, Quantity.uses(2));
         assertThat(AuditDesk.rulesAbout(town, pool))
                 .containsExactly(
-                        FindingRule.PAID_AGAIN, FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, FindingRule.SETTLED_BY_HAND,
+                        FindingRule.PAID_AGAIN,
+                        FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT,
+                        FindingRule.SETTLED_BY_HAND,
                         FindingRule.REFUND_UNCOVERED);
-        assertThat(town.auditor().call(new ListAuditedPayouts(Optional.empty(), Optional.of(pool), 0)).payouts())
+        assertThat(town.auditor()
+                        .call(new ListAuditedPayouts(Optional.empty(), Optional.of(pool), 0))
+                        .payouts())
                 .extracting(
                         payout -> payout.account().orElseThrow().iban(),
-                        payout -> payout.steps().stream().map(step -> step.order().isPresent()).toList())
-                .containsExactly(tuple(Shopkeepers.iban("5550003333"), List.of(false)), tuple(details.iban(), List.of(true, true)));
-        assertThat(town.auditor().call(new ListPeriodTotals(Optional.of(second))).get(0).undone()).isEqualTo(900);
+                        payout -> payout.steps().stream()
+                                .map(step -> step.order().isPresent())
+                                .toList())
+                .containsExactly(
+                        tuple(Shopkeepers.iban("5550003333"), List.of(false)),
+                        tuple(details.iban(), List.of(true, true)));
+        assertThat(town.auditor()
+                        .call(new ListPeriodTotals(Optional.of(second)))
+                        .get(0)
+                        .undone())
+                .isEqualTo(900);
         town.carryOut(new WriteOffClaims(first.payee(), "The pool has closed"));
-        assertThat(AuditDesk.rulesAbout(town, pool)).contains(FindingRule.REFUND_WRITTEN_OFF).doesNotContain(FindingRule.REFUND_UNCOVERED);
-        assertThat(town.auditor().call(new ShowBooks(paid))).isEqualTo(new SchemeBooks(4_500, 900, 4_500, 0, 0, 0, 900, 0, 0));
+        assertThat(AuditDesk.rulesAbout(town, pool))
+                .contains(FindingRule.REFUND_WRITTEN_OFF)
+                .doesNotContain(FindingRule.REFUND_UNCOVERED);
+        assertThat(town.auditor().call(new ShowBooks(paid)))
+                .isEqualTo(new SchemeBooks(4_500, 900, 4_500, 0, 0, 0, 900, 0, 0));
         assertThat(town.auditor().call(new DivideTotal(paid, Posting.REFUNDED, Long.MAX_VALUE)))
                 .extracting(TotalPart::cents)
                 .containsExactly(900L);
@@ -239,20 +255,26 @@ class AuditIT {
         Resident family = Residents.household(town, own);
         PrintedCode letter = Postroom.replace(town, family.id(), Parent.FIRST);
         Till till = new Till(town, Shopkeepers.admitted(town, Trade.TOYS, own), Trade.TOYS);
-        till.pay(new PayingPhone(town, Phone.activate(town, letter).keyOf(family.right(own))), own, Quantity.cents(15_000));
+        till.pay(
+                new PayingPhone(town, Phone.activate(town, letter).keyOf(family.right(own))),
+                own,
+                Quantity.cents(15_000));
         assertThat(AuditDesk.rulesAbout(town, family.right(own))).contains(FindingRule.SPENT_AT_ONCE);
         Hash order = erasePastTheService(family.id());
         assertThat(AuditDesk.findings(town))
                 .filteredOn(finding -> finding.orders().contains(order))
                 .extracting(AuditFinding::rule, AuditFinding::accounts)
-                .contains(tuple(FindingRule.ORDER_NOT_FILED, List.of()), tuple(FindingRule.ERASED_SOON, List.of(family.right(own))));
+                .contains(
+                        tuple(FindingRule.ORDER_NOT_FILED, List.of()),
+                        tuple(FindingRule.ERASED_SOON, List.of(family.right(own))));
     }
 
     /** Two officers sign an order of their own making, and a governor relays it. */
     private static Hash erasePastTheService(Hash dossier) {
         Ledger ledger = town.ledger();
         VersionId current = new VersionId(new DossierId(MadeUpTown.TOWN, dossier), 0);
-        Erase erase = new Erase(List.of(town.query(new StatusOf(current)).orElseThrow().stored().commitment()));
+        Erase erase = new Erase(
+                List.of(town.query(new StatusOf(current)).orElseThrow().stored().commitment()));
         List<Step> steps = List.of(Step.of(List.of(erase), ledger.state()::codec));
         Hash hash = ApprovalsContract.hashOf(steps);
         Office office = new Office(Town.OFFICER, MadeUpTown.TOWN);
@@ -260,15 +282,23 @@ class AuditIT {
         AccountClient relay = ledger.account(town.governorKey(MadeUpTown.FOUNDATION));
         PrepareOrder prepared = new PrepareOrder(office, "tidy-up", hash, 1, end, -1, end, Optional.empty());
         Hash order = relay.call(new Prepare(signedBy(0, prepared))).join().resultOrThrow();
-        relay.call(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty())))).join().resultOrThrow();
-        assertThat(relay.call(ApprovalsContract.runsOf(order, steps).get(0)).join().resultOrThrow().failure()).isEmpty();
+        relay.call(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
+                .join()
+                .resultOrThrow();
+        assertThat(relay.call(ApprovalsContract.runsOf(order, steps).get(0))
+                        .join()
+                        .resultOrThrow()
+                        .failure())
+                .isEmpty();
         return order;
     }
 
     private static <S extends Statement> Signed<S> signedBy(int officer, S statement) {
         Ledger ledger = town.ledger();
         AccountId account = town.officer(officer).account();
-        return ledger.state().codec(Prepare.class).sign(ledger.chainId(), statement, account, town.key("staff " + MadeUpTown.OFFICERS.get(officer)));
+        return ledger.state()
+                .codec(Prepare.class)
+                .sign(ledger.chainId(), statement, account, town.key("staff " + MadeUpTown.OFFICERS.get(officer)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
 import { audit as letters } from '../letters/screens.js';
 import { audit as paper } from '../paper/screens.js';
+import { audit as bank } from '../payouts/screens.js';
 import { audit as requests } from '../requests/screens.js';
 import '../roles/order-texts.js';
 import { audit as shops } from '../shops/screens.js';
@@ -31,6 +32,7 @@ export function name() {
 const FURTHER = {
   ...requests,
   erased: { tab: t('role.erasures'), title: t('role.erasures'), draw: drawErased },
+  ...bank,
   ...shops,
   ...paper,
   ...letters,
