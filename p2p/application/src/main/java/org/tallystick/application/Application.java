@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.internal.ApplicationService;
+import org.tallystick.application.signin.StaffSignIn;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.NodeApplication;
 
@@ -23,6 +27,9 @@ public abstract class Application implements NodeApplication {
 
     /** The option that names another organisation, whose dossiers, orders and journal the node shows. */
     public static final String AUDITS = "audits";
+
+    /** The option that names the organisation whose node holds the second copy of all dossiers. */
+    public static final String SECOND_HOLDER = "second-holder";
 
     /** The signer of the service's account. */
     public static final String SERVICE = "service";
@@ -69,6 +76,17 @@ public abstract class Application implements NodeApplication {
     /** Registers operations, kinds and pages. Called once, before the node starts. */
     protected abstract void define(Definition application);
 
+    /**
+     * The roles of the staff. With any, the kit adds the settings, the key and the operations of {@link StaffSignIn}, and that key's
+     * rights to the mandate. Leave it empty to install a sign-in yourself.
+     */
+    protected List<String> staffRoles() {
+        return List.of();
+    }
+
+    /** Adds to the mandate what the kit cannot know: above all an {@linkplain Mandate#office office}, without which no order runs. */
+    protected void amendMandate(Mandate mandate) {}
+
     /** The application's contracts, beside that of the kit. */
     protected List<Contract<?>> ownContracts() {
         return List.of();
@@ -93,18 +111,41 @@ public abstract class Application implements NodeApplication {
     public final List<Option> options() {
         List<Option> ofKit = List.of(
                 new Option(ORGANISATION, "", "The name on the ledger of the organisation that runs this node"),
-                new Option(AUDITS, "", "The organisation whose orders and journal this node shows, if not its own"));
-        return joined(ofKit, ownOptions());
+                new Option(AUDITS, "", "The organisation whose orders and journal this node shows, if not its own"),
+                new Option(SECOND_HOLDER, "", "The organisation whose node holds the second copy of all dossiers"));
+        return joined(hasStaff() ? joined(ofKit, StaffSignIn.OPTIONS) : ofKit, ownOptions());
     }
 
     @Override
     public final List<String> signers() {
-        return joined(List.of(SERVICE), ownSigners());
+        return joined(hasStaff() ? List.of(SERVICE, StaffSignIn.SIGNER) : List.of(SERVICE), ownSigners());
     }
 
     @Override
     public final void configure(Setup setup) {
-        ApplicationService.install(setup, this::define);
+        ApplicationService.install(setup, application -> {
+            if (hasStaff()) {
+                StaffSignIn.fromSettings(setup.values()).install(application);
+            }
+            define(application);
+        });
+    }
+
+    /** {@link Mandate#of}, with the sign-in of the {@link #staffRoles()} and with {@link #amendMandate}. */
+    @Override
+    public List<Call<?>> mandate(Values values, Ledger ledger) {
+        Mandate mandate = Mandate.of(values, ledger);
+        if (hasStaff()) {
+            mandate.signIn(
+                    AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey()),
+                    staffRoles().toArray(String[]::new));
+        }
+        amendMandate(mandate);
+        return mandate.calls();
+    }
+
+    private boolean hasStaff() {
+        return !staffRoles().isEmpty();
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -150,7 +150,7 @@ public interface Dossiers {
             return new Kind<>(type, isListed, isGuarded, isSelfRegistered, all, searchable);
         }
 
-        /** The same, found by the words of some texts. */
+        /** The same, found by the words of some texts. The first is the title that an approver sees above a change. */
         public Kind<T> searchedBy(Function<T, List<String>> texts) {
             return new Kind<>(type, isListed, isGuarded, isSelfRegistered, indexes, texts);
         }

@@ -3,8 +3,10 @@ package org.tallystick.application;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.internal.signin.StaffRoles;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
@@ -16,13 +18,16 @@ import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.schema.ValueJson;
 
-/** The calls with which the governors of a closed ledger let one organisation run an application. For one thread. */
+/** The calls with which the governors of a ledger let one organisation run an application. For one thread. */
 public final class Mandate {
     /** For how long a draft is kept unless an order adopts it: twice the longest life of an order. */
     public static final int DRAFT_DAYS = 60;
@@ -31,21 +36,67 @@ public final class Mandate {
 
     private final String organisation;
     private final List<PublicKey> holders;
+    private final boolean hasMembers;
     private final List<Call<?>> rights = new ArrayList<>();
     private List<PublicKey> listedHolders;
     private int days = SEVEN_YEARS_IN_DAYS;
     private int callOffHours;
 
     /**
-     * Begins with the service's account, which is admitted, becomes clerk, and may read all dossiers.
+     * For a ledger with members. Begins with the service's account, which is admitted, becomes clerk, and may read all dossiers.
      *
      * @param holders the nodes that hold the dossiers: the organisation's own, and another unless the ledger has only one
      */
     public Mandate(String organisation, AccountId service, List<PublicKey> holders) {
+        this(organisation, service, holders, true);
+    }
+
+    private Mandate(String organisation, AccountId service, List<PublicKey> holders, boolean hasMembers) {
+        this.hasMembers = hasMembers;
         this.organisation = organisation;
         this.holders = List.copyOf(holders);
         this.listedHolders = this.holders;
         account(service, DossierContract.CLERK);
+    }
+
+    /**
+     * Begins the mandate that the kit's settings describe. The holders are the validators of the organisation and of
+     * {@link Application#SECOND_HOLDER}, which a ledger with one validator does not need. The service of a node that
+     * {@linkplain Application#AUDITS audits} becomes inspector there. On a ledger without members no account is admitted. May block.
+     *
+     * @throws org.tallystick.node.SettingException if a setting names no validator
+     */
+    public static Mandate of(Values values, Ledger ledger) {
+        List<PublicKey> holders = new ArrayList<>(List.of(nodeOf(Application.ORGANISATION, values, ledger)));
+        if (ledger.config().validators().validators().size() > 1
+                || !values.text(Application.SECOND_HOLDER).isEmpty()) {
+            holders.add(nodeOf(Application.SECOND_HOLDER, values, ledger));
+        }
+        AccountId service = AccountCodec.idOf(values.signer(Application.SERVICE).publicKey());
+        boolean hasMembers = ledger.genesis().lists(MembersContract.ID);
+        Mandate mandate = new Mandate(values.text(Application.ORGANISATION), service, holders, hasMembers);
+        String audited = values.text(Application.AUDITS);
+        if (!audited.isEmpty()) {
+            mandate.rights.add(new Grant(new Holder(DossierContract.INSPECTOR, service, audited), Terms.UNLIMITED));
+        }
+        return mandate;
+    }
+
+    /**
+     * The node of the validator whose name an option has.
+     *
+     * @throws org.tallystick.node.SettingException if there is none
+     */
+    public static PublicKey nodeOf(String option, Values values, Ledger ledger) {
+        List<Validator> validators = ledger.config().validators().validators();
+        return validators.stream()
+                .filter(validator -> validator.name().equals(values.text(option)))
+                .map(validator -> validator.node().key())
+                .findFirst()
+                .orElseThrow(() -> values.wrong(
+                        option,
+                        "give one of the organisations "
+                                + validators.stream().map(Validator::name).toList()));
     }
 
     /** Keeps each version for another time than seven years. */
@@ -104,7 +155,9 @@ public final class Mandate {
 
     /** Admits a further account of the organisation, and gives it some roles in the organisation's scope. */
     public Mandate account(AccountId account, String... roles) {
-        rights.add(new AdmitAccount(organisation, account));
+        if (hasMembers) {
+            rights.add(new AdmitAccount(organisation, account));
+        }
         Stream.of(roles).forEach(role -> grant(account, role));
         return this;
     }
