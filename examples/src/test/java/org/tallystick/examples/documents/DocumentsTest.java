@@ -50,11 +50,13 @@ class DocumentsTest {
             "ledger-core/node",
             "ledger-core/testkit",
             "ledger-core/contracts",
+            "ledger-core/signers",
             "ledger-core/spring-boot-starter",
             "storage",
             "storage/projection",
             "p2p",
             "p2p/gateway",
+            "p2p/application",
             "consensus",
             "examples");
 
