@@ -177,7 +177,7 @@ public interface Dossiers {
     /** The last version that was filed, if it is a draft. */
     <T> Optional<Version<T>> draftOf(Hash id, Class<T> kind);
 
-    /** The versions that count or have counted, the newest first; of the last {@link #MAX_PAGE} that were filed. */
+    /** The versions that count or have counted, the newest first; at most {@link #MAX_PAGE}, however many drafts lie between. */
     <T> List<Version<T>> history(Hash id, Class<T> kind);
 
     /** The file of a version; refuses the operation with {@code NotFound} if that has been erased. */

@@ -58,6 +58,10 @@ final class Club extends Application {
 
     record PhotoOf(Hash id) implements Read<Blob> {}
 
+    record ProbeByReading(String number) implements Read<Boolean> {}
+
+    record ProbeByWriting(String number) implements Write<Boolean> {}
+
     record Stumble(String secret) implements Read<Void> {}
 
     static final Index<Fellow> BY_NUMBER = Index.unique(Fellow.class, "number", fellow -> List.of(fellow.number()));
@@ -159,9 +163,16 @@ final class Club extends Application {
                         .toList());
         club.read(
                 PhotoOf.class, staff, (read, request) -> Blob.of(dossiers.file(dossiers.get(read.id(), Remark.class))));
+        club.read(ProbeByReading.class, staff, (read, request) -> requireFree(dossiers, read.number()));
+        club.write(ProbeByWriting.class, staff, (write, request) -> requireFree(dossiers, write.number()));
         club.read(Stumble.class, Access.ANYONE, (read, request) -> {
             throw new IllegalArgumentException(read.secret());
         });
+    }
+
+    private static boolean requireFree(Dossiers dossiers, String number) {
+        Operation.require(dossiers.lookup(BY_NUMBER, number).isEmpty(), "Taken");
+        return true;
     }
 
     static Bytes bytesOf(Blob blob) throws IOException {

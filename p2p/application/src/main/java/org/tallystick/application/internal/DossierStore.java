@@ -1,5 +1,8 @@
 package org.tallystick.application.internal;
 
+import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,13 +93,21 @@ record DossierStore(
 
     @Override
     public <T> List<Version<T>> history(Hash id, Class<T> kind) {
-        return IntStream.iterate(filed(id), number -> number > 0, number -> number - 1)
-                .limit(MAX_PAGE)
-                .mapToObj(number -> peek(id, number, kind))
-                .flatMap(Optional::stream)
-                .filter(version -> version.stage() == Stage.CURRENT || version.stage() == Stage.REPLACED)
+        return lineage(number -> reader.status(idOf(id), number))
+                .flatMap(status -> peek(id, status.id().number(), kind).stream())
                 .map(this::shown)
                 .toList();
+    }
+
+    /**
+     * From the current version back, by the one that each has replaced. So drafts, which one person can file at will, push nothing out.
+     *
+     * @param statusOf a version by its number; the current one for 0
+     */
+    static Stream<VersionStatus> lineage(IntFunction<Optional<VersionStatus>> statusOf) {
+        UnaryOperator<Optional<VersionStatus>> replaced = newer ->
+                newer.map(status -> status.stored().base()).filter(base -> base > 0).flatMap(statusOf::apply);
+        return Stream.iterate(statusOf.apply(0), Optional::isPresent, replaced).limit(MAX_PAGE).map(Optional::orElseThrow);
     }
 
     @Override

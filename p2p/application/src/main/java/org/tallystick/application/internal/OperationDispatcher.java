@@ -87,7 +87,7 @@ final class OperationDispatcher {
         Object asked = parse(operation.type(), json.toUtf8());
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
-            CompletableFuture<Bytes> answer = run(operation, asked, caller, seen);
+            CompletableFuture<Bytes> answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, caller, seen));
             if (caller.isStaff()) {
                 readings.enter(caller.caller(), operation.name(), seen);
             }
@@ -163,14 +163,26 @@ final class OperationDispatcher {
         Transactions transactions = new Transactions(
                 kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
         Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
-        Bytes answer = run(operation, asked, new SignedRequest(kit, caller, filer), seen)
-                .join();
+        Request request = new SignedRequest(kit, caller, filer);
+        Bytes answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, request, seen)).join();
         if (caller.isStaff()) {
             transactions.send(List.of());
             named.forEach(seen::remove);
             readings.enter(caller.caller(), operation.name(), seen);
         }
         return answer;
+    }
+
+    /** A refusal can tell what a dossier holds, such as whose a number is. So staff get it only once their reading is entered. */
+    private <T> T enteringRefusal(Registered operation, Caller caller, Set<Hash> seen, Supplier<T> handler) {
+        try {
+            return handler.get();
+        } catch (RuntimeException e) {
+            if (caller.isStaff() && !(e instanceof LedgerBusyException)) {
+                readings.enter(caller.caller(), operation.name(), seen);
+            }
+            throw e;
+        }
     }
 
     /** The future is complete, unless the handler is that of a long poll. */
