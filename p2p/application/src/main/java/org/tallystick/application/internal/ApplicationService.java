@@ -40,6 +40,7 @@ import org.tallystick.projection.SqlProjection;
 public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
     private static final int WORKERS = 64;
+    private static final int WORKERS_FOR_A_KEY = 16;
     private static final int MAX_QUEUED = 1_024;
     private static final int IDLE_SECONDS = 60;
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -52,6 +53,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ThreadPoolExecutor workers;
+    private final CallerLanes lanes;
     private long erasuresSeen = -1; // only for the thread that tidies; below 0 until its first look
 
     private ApplicationService(RunningKit kit, Blueprint blueprint) {
@@ -61,6 +63,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
+        this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
     }
 
     /** Has an application define itself, and adds it to a node that is not open yet. */
@@ -155,7 +158,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     public CompletableFuture<Bytes> call(String name, AccountId caller, Bytes json) {
         Registered operation = blueprint.operation(name).orElseThrow(() -> Operation.refusal("NotFound"));
         try {
-            return CompletableFuture.supplyAsync(() -> dispatcher.answer(operation, caller, json), workers)
+            return CompletableFuture.supplyAsync(() -> dispatcher.answer(operation, caller, json), task -> lanes.execute(caller, task))
                     .thenCompose(Function.identity());
         } catch (RejectedExecutionException e) {
             throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");

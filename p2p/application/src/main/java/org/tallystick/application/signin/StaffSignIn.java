@@ -207,7 +207,7 @@ public final class StaffSignIn {
         application.read(BeginSignIn.class, everyKey, desk::begin);
         application.write(FinishSignIn.class, everyKey, desk::finish);
         application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
-        application.act(ShutOut.class, supervisors, desk::shutOut);
+        application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::shutOut : desk::shutOutColleague);
         application.act(LetBackIn.class, supervisors, desk::letBackIn);
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));

@@ -95,14 +95,14 @@ class StaffSignInTest {
     }
 
     private void define(Application.Definition application) {
+        StaffSignIn signIn = StaffSignIn.of(new ChangingProvider(), keyOf(application, StaffSignIn.SIGNER))
+                .role("welfare", "officer")
+                .role("heads", "auditor");
         if (application.kit().organisation().equals("Assen")) {
             town = application.kit();
+            signIn.supervisor("auditor");
         }
-        StaffSignIn.of(new ChangingProvider(), keyOf(application, StaffSignIn.SIGNER))
-                .role("welfare", "officer")
-                .role("heads", "auditor")
-                .supervisor("auditor")
-                .install(application);
+        signIn.install(application);
     }
 
     @BeforeAll
@@ -221,6 +221,21 @@ class StaffSignInTest {
 
         head.call(new LetBackIn(dirk.person()));
         assertThat(MadeUpProvider.signIn(home, "Dirk").staff()).isEqualTo(dirk);
+    }
+
+    @Test
+    void withoutASupervisorNobodyLocksOutAllColleagues() {
+        persons = persons.with("Rogue", "heads").with("Ivo", "heads").with("Jet", "heads");
+        ApplicationClient rogue = signedIn(AUDITOR, "Rogue");
+        Hash ivo = staffOf(signedIn(AUDITOR, "Ivo")).person();
+        ApplicationClient jet = signedIn(AUDITOR, "Jet");
+
+        rogue.call(new ShutOut(ivo, 366));
+        assertRefused(signedIn(AUDITOR, "Rogue"), new ShutOut(staffOf(jet).person(), 366), "OneShutOutEach");
+
+        jet.call(new ShutOut(staffOf(rogue).person(), 30));
+        jet.call(new LetBackIn(staffOf(rogue).person()));
+        jet.call(new ShutOut(ivo, 1));
     }
 
     @Test

@@ -115,6 +115,13 @@ public final class SignInDesk {
         signOutEverywhere(shutOut.person());
     }
 
+    /** Where all staff may shut out, nobody may lock out all who could undo it: each keeps one colleague out at a time. */
+    public synchronized void shutOutColleague(ShutOut wish, WriteRequest request) {
+        List<Hash> kept = lists.keptOutBy(request.staff().orElseThrow().person());
+        Operation.require(kept.stream().allMatch(wish.person()::equals), "OneShutOutEach");
+        shutOut(wish, request);
+    }
+
     public void letBackIn(LetBackIn letBackIn, WriteRequest request) {
         // Between the mark and the revocations a person still has the roles.
         Operation.require(!request.staff().orElseThrow().person().equals(letBackIn.person()), "NotAllowed");

@@ -103,6 +103,17 @@ final class StaffLists {
                 account(row), row.getString(2), time(row, 3), timeIfAny(row, 4), timeIfAny(row, 5), hash(row, 6));
     }
 
+    /** Those who are shut out now by a request of this person. The journal's entry is in the transaction that marks them. */
+    List<Hash> keptOutBy(Hash person) {
+        String sql = """
+                select distinct h.account from ledger_access_holders h
+                join ledger_access_granted_events g on g.holder_account = h.account and g.holder_role = h.role
+                  and g.holder_scope = h.scope and g.terms_until = h.until
+                join ledger_dossiers_entries e on e.transaction = g.transaction_id
+                where h.role = ? and h.scope = ? and h.until_ms > ? and e.person = ?""";
+        return kit.lists().select(sql, row -> hash(row, 1), StaffRoles.SHUT_OUT, kit.organisation(), nowMillis(), person);
+    }
+
     /** Whether this organisation has enrolled a key of a person. */
     boolean isEnrolled(Hash person) {
         String sql = "select e.account" + ENROLMENTS + "where e.scope = ? and e.person = ? limit 1";

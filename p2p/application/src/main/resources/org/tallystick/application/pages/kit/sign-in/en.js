@@ -54,6 +54,7 @@ export default {
   'reason.BadToken': 'The answer of the sign-in service cannot be trusted. Tell your administrator.',
   'reason.LevelTooLow': 'This way of signing in is not secure enough. Use a stronger one, such as with a second step.',
   'reason.NoStaffRole': 'Your account has no role in this application. Ask your administrator for one.',
+  'reason.OneShutOutEach': 'You have already shut somebody out. Ask a colleague to do this one.',
   'reason.PersonShutOut': 'You have been shut out of this application. Ask your manager.',
   'reason.OtherPerson': 'Another person is signed in in this browser. Sign out first.',
   'reason.TooManySignIns': 'You have signed in too often. Try again in an hour.',

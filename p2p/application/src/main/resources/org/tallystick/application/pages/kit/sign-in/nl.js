@@ -55,6 +55,7 @@ export default {
   'reason.LevelTooLow':
     'Deze manier van aanmelden is niet veilig genoeg. Kies een sterkere, zoals met een tweede stap.',
   'reason.NoStaffRole': 'Uw account heeft geen rol in deze toepassing. Vraag uw beheerder erom.',
+  'reason.OneShutOutEach': 'U hebt al iemand geblokkeerd. Vraag een collega om dit te doen.',
   'reason.PersonShutOut': 'U bent geblokkeerd voor deze toepassing. Vraag het uw leidinggevende.',
   'reason.OtherPerson': 'In deze browser is iemand anders aangemeld. Meld eerst af.',
   'reason.TooManySignIns': 'U hebt zich te vaak aangemeld. Probeer het over een uur opnieuw.',

@@ -1,0 +1,45 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Secrets;
+import org.tallystick.model.AccountId;
+
+class CallerLanesTest {
+    private final ExecutorService workers = Executors.newFixedThreadPool(3);
+    private final CallerLanes lanes = new CallerLanes(workers, 2);
+    private final CompletableFuture<Void> gate = new CompletableFuture<>();
+
+    @AfterEach
+    void close() {
+        gate.complete(null);
+        workers.shutdownNow();
+    }
+
+    private CompletableFuture<Void> run(AccountId caller, Runnable work) {
+        return CompletableFuture.runAsync(work, task -> lanes.execute(caller, task))
+                .orTimeout(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aKeyThatFloodsLeavesWorkersToOthersAndLosesNoCall() {
+        AccountId flooder = new AccountId(Secrets.random());
+        List<CompletableFuture<Void>> flood =
+                Stream.generate(() -> run(flooder, gate::join)).limit(10).toList();
+
+        run(new AccountId(Secrets.random()), () -> {}).join();
+        assertThat(flood).noneMatch(CompletableFuture::isDone);
+
+        gate.complete(null);
+        flood.forEach(CompletableFuture::join);
+        run(flooder, () -> {}).join();
+    }
+}
