@@ -158,7 +158,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
     public CompletableFuture<Bytes> call(String name, AccountId caller, Bytes json) {
         Registered operation = blueprint.operation(name).orElseThrow(() -> Operation.refusal("NotFound"));
         try {
-            return CompletableFuture.supplyAsync(() -> dispatcher.answer(operation, caller, json), task -> lanes.execute(caller, task))
+            return CompletableFuture.supplyAsync(
+                            () -> dispatcher.answer(operation, caller, json), task -> lanes.execute(caller, task))
                     .thenCompose(Function.identity());
         } catch (RejectedExecutionException e) {
             throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");

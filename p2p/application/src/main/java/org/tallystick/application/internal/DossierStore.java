@@ -1,8 +1,5 @@
 package org.tallystick.application.internal;
 
-import java.util.function.UnaryOperator;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,8 +8,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.DossierHead;
 import org.tallystick.application.DossierContract.DossierId;
@@ -105,9 +105,13 @@ record DossierStore(
      * @param statusOf a version by its number; the current one for 0
      */
     static Stream<VersionStatus> lineage(IntFunction<Optional<VersionStatus>> statusOf) {
-        UnaryOperator<Optional<VersionStatus>> replaced = newer ->
-                newer.map(status -> status.stored().base()).filter(base -> base > 0).flatMap(statusOf::apply);
-        return Stream.iterate(statusOf.apply(0), Optional::isPresent, replaced).limit(MAX_PAGE).map(Optional::orElseThrow);
+        UnaryOperator<Optional<VersionStatus>> replaced =
+                newer -> newer.map(status -> status.stored().base())
+                        .filter(base -> base > 0)
+                        .flatMap(statusOf::apply);
+        return Stream.iterate(statusOf.apply(0), Optional::isPresent, replaced)
+                .limit(MAX_PAGE)
+                .map(Optional::orElseThrow);
     }
 
     @Override

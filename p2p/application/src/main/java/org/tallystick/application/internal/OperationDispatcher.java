@@ -87,7 +87,8 @@ final class OperationDispatcher {
         Object asked = parse(operation.type(), json.toUtf8());
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
-            CompletableFuture<Bytes> answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, caller, seen));
+            CompletableFuture<Bytes> answer =
+                    enteringRefusal(operation, caller, seen, () -> run(operation, asked, caller, seen));
             if (caller.isStaff()) {
                 readings.enter(caller.caller(), operation.name(), seen);
             }
@@ -164,7 +165,8 @@ final class OperationDispatcher {
                 kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
         Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
         Request request = new SignedRequest(kit, caller, filer);
-        Bytes answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, request, seen)).join();
+        Bytes answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, request, seen))
+                .join();
         if (caller.isStaff()) {
             transactions.send(List.of());
             named.forEach(seen::remove);

@@ -18,10 +18,12 @@ record YearRecords(Town town, AuditYear year) {
     /** For how long the payments of a phone count as those of the new letter that opened it. */
     private static final Duration LETTER_IS_NEW = Duration.ofDays(30);
 
+    /** Only those that two persons have signed: one alone could make so many that the list, and with it all findings, fails. */
     private static final String ORDERS = """
             select o.id, o.progress_at, o.preparer_person, o.approver_person, o.rejecter_person, o.progress_failed, h.id
             from ledger_approvals_orders o left join ledger_dossiers_heads h on h.id = o.id and h.organisation = o.office_scope
-            where o.progress_at >= ? and o.progress_at < ? and o.office_scope = ? order by o.progress_at""";
+            where o.progress_at >= ? and o.progress_at < ? and o.office_scope = ?
+            and (o.approver_person is not null or o.rejecter_person <> o.preparer_person) order by o.progress_at""";
 
     private static final String MADE = """
             select distinct c.order_, e.block_time, p.sale_right, p.sale_payee, p.sale_amount - p.refunded + p.uncovered, p.sale_at,
@@ -31,7 +33,8 @@ record YearRecords(Town town, AuditYear year) {
             left join ledger_entitlement_cards c on %s
             left join ledger_entitlement_payments p on p.source = c.account
             left join ledger_entitlement_plans s on s.name = p.sale_scheme_name
-            where e.block_time >= ? and e.block_time < ? and p.booking = 'PAID' and p.sale_scheme_name like ? and %s
+            where e.block_time >= ? and e.block_time < ? and p.booking = 'PAID'
+            and p.sale_amount - p.refunded + p.uncovered > 0 and p.sale_scheme_name like ? and %s
             order by p.sale_at""";
 
     private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
@@ -112,9 +115,7 @@ record YearRecords(Town town, AuditYear year) {
     List<MadePayment> madePayments() {
         Stream<MadePayment> ofLetters = made(LETTERS)
                 .filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
-        return Stream.concat(made(PAPER), ofLetters)
-                .filter(payment -> payment.cents() > 0)
-                .toList();
+        return Stream.concat(made(PAPER), ofLetters).toList();
     }
 
     private Stream<MadePayment> made(String sql) {

@@ -45,6 +45,9 @@ record Activation(Town town, Handsets handsets) {
     /** After so many a parent needs a new letter. Every one of them can block the letter, so none is ever dropped. */
     private static final int MAX_PHONES = 50;
 
+    /** Each new passkey is a version that is kept for years, and that an erasure must name. */
+    private static final int MAX_VERSIONS = 4 * MAX_PHONES;
+
     private static final Duration VALIDITY = Duration.ofMinutes(5);
 
     void useLetter(UseLetter use, WriteRequest request) {
@@ -134,6 +137,9 @@ record Activation(Town town, Handsets handsets) {
     void setPasskey(SetPasskey wish, WriteRequest request) {
         Addressee addressee = town.holder(request);
         Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
+        int versions =
+                handsets.of(addressee.guardian().letter()).map(Version::number).orElse(0);
+        Operation.require(versions < MAX_VERSIONS, "TooManyPhones");
         request.file(handsets.change(addressee, handset -> {
             Operation.require(handset.isAt(request.caller()), "NotAllowed");
             return handset.with(wish.passkey());

@@ -14,6 +14,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.bank.Iban;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
@@ -78,7 +79,8 @@ final class PayeeAccounts {
             return moneyOf(shop.get(), List.of(request.caller()));
         }
         Addressee parent = town.holder(request);
-        return moneyOf(Recipient.of(parent.household()).orElseThrow(), parent.rights());
+        OwnMoney money = moneyOf(Recipient.of(parent.household()).orElseThrow(), parent.rights());
+        return parent.parent() == Parent.FIRST ? money : VeiledAccounts.in(money);
     }
 
     /** A member that has moved leaves its payouts behind: they went to the account of another family. */

@@ -149,9 +149,9 @@ record Claims(Town town) {
     }
 
     Blob photo(Hash id) {
-        Version<CostClaim> first = town.dossiers().history(id, CostClaim.class).stream()
+        Version<CostClaim> first = town.dossiers()
+                .version(id, 1, CostClaim.class)
                 .filter(Version::hasFile)
-                .findFirst()
                 .orElseThrow(() -> Operation.refusal("NotFound"));
         return Blob.of(town.dossiers().file(first));
     }

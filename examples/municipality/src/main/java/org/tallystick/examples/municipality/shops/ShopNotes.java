@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.shops;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Content;
@@ -24,7 +23,7 @@ record ShopNotes(Town town) {
             if (adoption.before().isEmpty()) {
                 notes.add(Note.of("shops.new", "name", shop.name(), "number", shop.chamberNumber()));
             } else {
-                notes.addAll(ofChange(adoption.before().get(), shop));
+                notes.addAll(ofChange(adoption.before().get(), shop, order));
             }
             if (adoption.before().isEmpty()
                     || !isSuccession(adoption.before().get().value(), shop)) {
@@ -45,10 +44,10 @@ record ShopNotes(Town town) {
         return notes;
     }
 
-    private List<Note> ofChange(Version<Business> version, Business after) {
+    private List<Note> ofChange(Version<Business> version, Business after, Content order) {
         Business before = version.value();
         if (isSuccession(before, after)) {
-            return List.of(ofSuccession(before, after.successor().orElseThrow()));
+            return List.of(ofSuccession(before, after.successor().orElseThrow(), order));
         }
         List<Note> notes = new ArrayList<>(List.of(Note.of("shops.changes", "name", before.name())));
         String iban = after.account().iban();
@@ -72,14 +71,11 @@ record ShopNotes(Town town) {
     }
 
     /** A lost code is the easiest story with which to take over a shop's name, so another IBAN is said in so many words. */
-    private Note ofSuccession(Business old, AccountId successor) {
-        boolean keepsIban = ShopRegister.latest(town, successor)
-                .flatMap(next -> town.dossiers().history(next.id(), Business.class).stream()
-                        .reduce((later, earlier) -> earlier)
-                        .or(() -> Optional.of(next)))
-                .filter(first ->
-                        first.value().account().iban().equals(old.account().iban()))
-                .isPresent();
+    private static Note ofSuccession(Business old, AccountId successor, Content order) {
+        boolean keepsIban = order.adoptions(Business.class).stream()
+                .map(Adoption::after)
+                .anyMatch(next -> next.id().equals(successor.hash())
+                        && next.value().account().iban().equals(old.account().iban()));
         return Note.warning(keepsIban ? "shops.replaces" : "shops.replacesWithOtherIban", "name", old.name());
     }
 

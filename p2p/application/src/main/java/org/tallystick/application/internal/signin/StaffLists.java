@@ -111,7 +111,8 @@ final class StaffLists {
                   and g.holder_scope = h.scope and g.terms_until = h.until
                 join ledger_dossiers_entries e on e.transaction = g.transaction_id
                 where h.role = ? and h.scope = ? and h.until_ms > ? and e.person = ?""";
-        return kit.lists().select(sql, row -> hash(row, 1), StaffRoles.SHUT_OUT, kit.organisation(), nowMillis(), person);
+        return kit.lists()
+                .select(sql, row -> hash(row, 1), StaffRoles.SHUT_OUT, kit.organisation(), nowMillis(), person);
     }
 
     /** Whether this organisation has enrolled a key of a person. */
