@@ -166,7 +166,9 @@ final class BankReading {
                 cut(finding.amount()),
                 cut(finding.returnReason()),
                 /* isOpen= */ true);
-        tasks.putIfAbsent(town.kit().secret("bank task " + key), task);
+        // Banks reuse the ids of statements. What one officer has dismissed must not silence another file.
+        String scope = task.needsTwo() ? "" : upload.toHex();
+        tasks.putIfAbsent(town.kit().secret("bank task " + scope + key), task);
     }
 
     /** Where a report names transfers of a file that it rejects as a whole, the one task covers them. */

@@ -33,6 +33,8 @@ import { t } from './texts.js';
  * @typedef {{row: Period, fileId: string, payouts: Payout[], orders: Summary[], downloads: SignedBy[]}} PeriodView
  */
 
+const BOOKINGS = /** @type {const} */ (['DEBITED', 'REJECTED', 'RETURNED']);
+
 /**
  * @param {number} period
  * @returns {HTMLElement}
@@ -103,7 +105,7 @@ function summaryCard({ row, fileId, orders, downloads }) {
       [t('period.preparedBy'), orders.map(({ preparer }) => el('div', signatory(preparer)))],
       [t('period.approvedBy'), approvals],
       [t('period.fileId'), fileId],
-      [t('period.downloadedBy'), downloads.length > 0 ? downloads.map((one) => el('div', signatory(one))) : null],
+      [t('period.downloadedBy'), downloads.length > 0 ? downloads.map((who) => el('div', signatory(who))) : null],
     ),
   );
 }
@@ -152,7 +154,7 @@ function byHand(payouts) {
   const open = payouts.filter(({ settlement }) => settlement === 'ORDERED');
   const each = payouts.map(({ creditor, cents }, index) => [`n${index}`, `${nameOf(creditor)}, ${formatMoney(cents)}`]);
   const choices = { ...(open.length > 0 && { open: t('byHand.allOpen') }), ...Object.fromEntries(each) };
-  const settlements = ['DEBITED', 'REJECTED', 'RETURNED'].map((name) => [name, t(`book.${name}`)]);
+  const settlements = BOOKINGS.map((name) => [name, t(`book.${name}`)]);
   const fields = [
     selectField(t('byHand.which'), 'which', choices),
     selectField(t('byHand.what'), 'settlement', Object.fromEntries(settlements)),

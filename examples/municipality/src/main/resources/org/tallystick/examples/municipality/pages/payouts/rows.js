@@ -8,11 +8,12 @@ import { t } from './texts.js';
 /** @typedef {{isShop: boolean, name: string, iban: string, holder: string}} Creditor */
 /** @typedef {{scheme: {name: string}, account: string}} Payee */
 /** @typedef {'ORDERED' | 'DEBITED' | 'RETURNED' | 'REJECTED'} Settlement */
+/** @typedef {'SUSPENDED' | 'BLOCKED' | 'NO_ACCOUNT' | 'IN_DOUBT' | 'RETURNED' | 'IN_PERIOD'} Hold */
 /** @typedef {{period: number, closed: string, payouts: number, cents: number, open: number, undone: number}} Period */
 
 /**
  * As `PayoutOperations.Owed`.
- * @typedef {{payee: Payee, title: string, creditor: Creditor, payable: number, repayable: number, hold?: string}} Owed
+ * @typedef {{payee: Payee, title: string, creditor: Creditor, payable: number, repayable: number, hold?: Hold}} Owed
  */
 
 /**
@@ -24,7 +25,7 @@ import { t } from './texts.js';
  * @property {Creditor} creditor
  * @property {number} cents
  * @property {Settlement} settlement
- * @property {string[]} cautions
+ * @property {('CHANGED_LATELY' | 'CHANGED_SINCE' | 'SHARED' | 'FIRST')[]} cautions
  */
 
 const TONES = { ORDERED: 'warn', DEBITED: 'good', RETURNED: 'bad', REJECTED: 'bad' };

@@ -1,6 +1,6 @@
 // What needs a person: entries that do not match, returns, rejections, and payouts that no statement has shown.
 /** @import { Child } from '../../parts.js' */
-/** @import { Payout, Period } from './rows.js' */
+/** @import { Payout, Period, Settlement } from './rows.js' */
 /** @import { Upload } from './uploads.js' */
 import { town } from '../common/town.js';
 import {
@@ -36,7 +36,7 @@ import { t } from './texts.js';
  * @property {string} [waiting]
  */
 
-/** What a payout can be booked as, by what it is. */
+/** @type {Record<Settlement, Exclude<Settlement, 'ORDERED'>[]>} what a payout can be booked as, by what it is */
 const NEXT = { ORDERED: ['DEBITED', 'REJECTED'], DEBITED: ['RETURNED'], REJECTED: ['DEBITED'], RETURNED: [] };
 
 /** @returns {Promise<Child>} */
