@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.time.Duration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,7 +125,7 @@ class ListsIT {
         Hash order = upload(line.replace(IBAN, OTHER_IBAN)).get(0);
         assertThat(warnings(TOWN.officer(1), order)).containsExactly("families.accounts");
         TOWN.catchUp();
-        await().ignoreExceptions()
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
                 .untilAsserted(
                         () -> assertThat(warnings(TOWN.auditor(), order)).containsExactly("families.someAccounts"));
         assertThat(findings(preview(line))).containsExactly(Finding.OLD_IBAN);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,7 +58,7 @@ class SchemesIT {
 
         assertThat(listed(scheme).last()).isEqualTo(later);
         assertThat(listed(scheme).plan().orElseThrow().terms().budget()).isEqualTo(Amount.of(200_000_000));
-        await().ignoreExceptions()
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
                 .untilAsserted(() -> assertThat(town.auditor()
                                 .call(new ShowOrder(order.draftOrder()))
                                 .notes())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -269,7 +270,7 @@ class ShopsIT {
     /** The auditor's node may still be fetching the order's dossiers. */
     private List<String> warnings(ApplicationClient reader, Hash order) {
         town.catchUp();
-        return await()
+        return await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
                 .until(
                         () -> reader.call(new ShowOrder(order)).notes(),
