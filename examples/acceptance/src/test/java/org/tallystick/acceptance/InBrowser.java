@@ -1,6 +1,7 @@
 package org.tallystick.acceptance;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -13,19 +14,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Chromium, with what goes wrong in it collected in {@code errors}. */
+/** Chromium, with what goes wrong in it collected in {@code errors}. All test classes share its process, but no context. */
 abstract class InBrowser {
-    static Playwright playwright;
-
     static Browser browser;
+
+    /** JUnit closes what is in its store, after the last class. */
+    @RegisterExtension
+    static final BeforeAllCallback START = context -> context.getRoot()
+            .getStore(Namespace.GLOBAL)
+            .getOrComputeIfAbsent(Playwright.class, unused -> startBrowser());
 
     final List<String> errors = new ArrayList<>();
 
-    @BeforeAll
-    static void startBrowser() {
-        playwright = Playwright.create(
+    private static Playwright startBrowser() {
+        Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright
                 .chromium()
@@ -34,11 +40,12 @@ abstract class InBrowser {
                         .setArgs(List.of(
                                 "--disable-gpu",
                                 "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+        return playwright;
     }
 
     @AfterAll
-    static void stopBrowser() {
-        playwright.close();
+    static void closeContexts() {
+        browser.contexts().forEach(BrowserContext::close);
     }
 
     static void see(Page page, String text) {
