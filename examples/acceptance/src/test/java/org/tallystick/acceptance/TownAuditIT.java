@@ -103,7 +103,10 @@ class TownAuditIT extends TownBrowser {
         Page page = auditor();
         look(page, "changed, and changed back|weer teruggezet", "audit-findings");
         press(page, "Fietsen De Spaak");
-        look(page, "5550002222", "audit-payee");
+        look(page, "5550 0022 22", "audit-payee");
+        assertThat(page.locator(".iban").evaluateAll("all => all.some(one => one.scrollWidth > one.clientWidth)"))
+                .as("digits are cut off")
+                .isEqualTo(false);
         press(page, "Olga Visser and Omar Haddad|Olga Visser en Omar Haddad");
         look(page, "Omar Haddad", "audit-order");
         followTotals(page);
@@ -115,7 +118,7 @@ class TownAuditIT extends TownBrowser {
         }
         go(page, "audit/paid-out?period=" + period);
         read(page, "Returned|Retour");
-        look(page, "5550002222", "audit-period");
+        look(page, "5550 0022 22", "audit-period");
     }
 
     private void followTotals(Page page) throws IOException {

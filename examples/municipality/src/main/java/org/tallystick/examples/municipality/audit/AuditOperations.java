@@ -116,7 +116,7 @@ public final class AuditOperations {
      *
      * @param key of its event
      * @param opening the transaction that began the payment, and has the consent
-     * @param order for a payment the order that made the paper or the phone's letter, or entered the bill; else that of the line
+     * @param order for a sale the order that made the paper or the phone's letter; else that of the line, such as a claim's approval
      */
     public record BookLine(
             Bytes key,

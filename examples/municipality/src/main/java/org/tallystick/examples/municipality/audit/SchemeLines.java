@@ -197,7 +197,8 @@ record SchemeLines(Town town) {
         String ofCard = "(select c.order_ from ledger_entitlement_cards c where c.account = x.source)";
         String more = switch (asked.posting()) {
             case GRANTED -> "null, null, null, null, null, " + ofLine;
-            case PAID -> opening + ", case when x.sale_basis = 'ORDER' then " + ofLine + " else " + ofCard + " end";
+            case PAID ->
+                opening + ", case when x.sale_basis in ('ORDER', 'CLAIM') then " + ofLine + " else " + ofCard + " end";
             case REFUNDED -> "null, " + ofLine;
         };
         return town.kit()

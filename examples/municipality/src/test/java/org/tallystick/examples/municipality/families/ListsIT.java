@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.time.Duration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -125,7 +125,8 @@ class ListsIT {
         Hash order = upload(line.replace(IBAN, OTHER_IBAN)).get(0);
         assertThat(warnings(TOWN.officer(1), order)).containsExactly("families.accounts");
         TOWN.catchUp();
-        await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
                 .untilAsserted(
                         () -> assertThat(warnings(TOWN.auditor(), order)).containsExactly("families.someAccounts"));
         assertThat(findings(preview(line))).containsExactly(Finding.OLD_IBAN);

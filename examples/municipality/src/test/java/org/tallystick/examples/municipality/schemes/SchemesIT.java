@@ -58,7 +58,8 @@ class SchemesIT {
 
         assertThat(listed(scheme).last()).isEqualTo(later);
         assertThat(listed(scheme).plan().orElseThrow().terms().budget()).isEqualTo(Amount.of(200_000_000));
-        await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
                 .untilAsserted(() -> assertThat(town.auditor()
                                 .call(new ShowOrder(order.draftOrder()))
                                 .notes())

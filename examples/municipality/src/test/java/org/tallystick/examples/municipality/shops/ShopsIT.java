@@ -270,7 +270,8 @@ class ShopsIT {
     /** The auditor's node may still be fetching the order's dossiers. */
     private List<String> warnings(ApplicationClient reader, Hash order) {
         town.catchUp();
-        return await().atMost(Duration.ofMinutes(2))
+        return await()
+                .atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
                 .until(
                         () -> reader.call(new ShowOrder(order)).notes(),

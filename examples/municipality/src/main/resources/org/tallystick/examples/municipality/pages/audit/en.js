@@ -133,13 +133,14 @@ export default {
   'lines.theFamily': 'The family',
   'lines.byShop': 'The payee',
   'lines.madeBy': 'made by',
+  'lines.approvedBy': 'approved by',
   'lines.letterBy': 'letter by',
   'lines.showProof': 'Show the proof',
   'lines.checkAll': 'Check all lines',
   'lines.allProven':
     'All lines are proven ({count:number}): each was booked, in the way that it says. That does not prove who ' +
     'held the phone or the paper.',
-  'right.title': 'One holder',
+  'right.title': 'Holder',
   'right.intro': 'Only the town knows who has this pseudonym:',
   'evidence.block': 'Final in block {height}.',
   'evidence.grant': 'Granted by: {officers}. The ledger cannot show that the person exists.',
@@ -150,7 +151,7 @@ export default {
   'signed.PHONE_OFFLINE':
     'A phone signed for at most {most}, and the shop chose the amount. It was opened with a letter issued by: ' +
     '{officers}.',
-  'signed.CLAIM': 'A phone signed a claim of {most}. It was opened with a letter issued by: {officers}.',
+  'signed.CLAIM': 'A phone of this holder signed a claim of {most}. It was approved by: {officers}.',
   'signed.COUPON':
     "No holder signed. Somebody with a coupon's code allowed {most}. The coupon was made by: {officers}.",
   'signed.CARD_AND_PIN':
@@ -189,7 +190,7 @@ export default {
   'accounts.first': 'none',
   'accounts.changed': 'changed',
   'accounts.officers': 'Officers',
-  'payee.title': 'One shop',
+  'payee.title': 'Shop',
   'payee.dossier': 'Its dossier',
-  'payee.sales': 'Its sales',
+  'payee.sales': 'Sales by scheme',
 };

@@ -49,11 +49,19 @@ async function whatIsProven(book, posting, line, proof, officers) {
   if (posting === 'PAID' && basis && basis !== 'ORDER') {
     return t(`signed.${basis}`, { most: formatMoney(await checkConsent(book, line, proof)), officers });
   }
-  ensureProven(named(proof.events, 'StepDone', 'approvals')[0]?.order === (line.order ?? undefined));
+  ensureProven(isBookedByItsOrder(line, proof));
   if (posting === 'REFUNDED') {
     return line.order ? t('evidence.refundByOrder', { officers }) : t('evidence.refund');
   }
   return t(posting === 'GRANTED' ? 'evidence.grant' : 'evidence.bill', { officers });
+}
+
+/**
+ * @param {Line} line
+ * @param {ProvenTransaction} proof of the line's own transaction
+ */
+function isBookedByItsOrder({ order }, { events }) {
+  return named(events, 'StepDone', 'approvals')[0]?.order === (order ?? undefined);
 }
 
 /** @param {Summary} order */
@@ -93,6 +101,7 @@ async function checkConsent({ price }, line, proof) {
   const { name, signed, units } = consent;
   ensureProven(await verifyStatement(settings.chainId, await client.schema('entitlement'), name, signed));
   const card = (await client.proveRow('entitlement', 'cards', signed.signer)).value;
-  ensureProven(card?.right === line.right && card.order === line.order);
+  ensureProven(card?.right === line.right);
+  ensureProven(line.basis === 'CLAIM' ? isBookedByItsOrder(line, proof) : card.order === line.order);
   return units * price;
 }

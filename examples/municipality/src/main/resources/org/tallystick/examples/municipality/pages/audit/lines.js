@@ -15,6 +15,16 @@ const PAGE = 25;
 /** What a right has is short, and shown at once. */
 const PAGE_OF_A_RIGHT = 1_000;
 
+/** What the officers beside a payment have done, as keys of texts. */
+const PART_OF_OFFICERS = {
+  PHONE: 'lines.letterBy',
+  PHONE_OFFLINE: 'lines.letterBy',
+  CARD_AND_PIN: 'lines.madeBy',
+  COUPON: 'lines.madeBy',
+  CLAIM: 'lines.approvedBy',
+  ORDER: 'lines.madeBy',
+};
+
 /**
  * @param {Record<string, string>} parameters `scheme` and `posting`; a `month`, `shop` or `basis`; the key `after`
  * @param {AbortSignal} signal ends the check of all lines
@@ -142,6 +152,5 @@ function consentOf(posting, { basis, order }, officers) {
   if (posting !== 'PAID' || !basis) {
     return order || posting === 'GRANTED' ? officers : t('lines.byShop');
   }
-  const isOfPhone = basis === 'PHONE' || basis === 'PHONE_OFFLINE' || basis === 'CLAIM';
-  return [el('div', t(`basis.${basis}`)), el('small', t(isOfPhone ? 'lines.letterBy' : 'lines.madeBy'), ' ', officers)];
+  return [el('div', t(`basis.${basis}`)), el('small', t(PART_OF_OFFICERS[basis]), ' ', officers)];
 }

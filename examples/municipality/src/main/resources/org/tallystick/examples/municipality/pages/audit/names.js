@@ -3,6 +3,7 @@
 /** @import { Staff, Summary } from '../kit/orders.js' */
 import { el, formatDay, link, linkButton, pathTo, row } from '../kit/kit.js';
 import { kindOf, nameOf, shortId } from '../kit/oversight/parts.js';
+import { printedIban } from '../payouts/rows.js';
 import { t } from './texts.js';
 
 /** @typedef {{account: string, isShop: boolean, name?: string}} Party */
@@ -30,6 +31,14 @@ export function partyLink(party) {
  */
 export function accountText({ holder, iban }) {
   return `${iban}, ${holder}`;
+}
+
+/**
+ * @param {Account} account
+ * @returns {Child} for a table; a narrow one breaks the number between its groups
+ */
+export function accountCell({ holder, iban }) {
+  return [el('div.iban', printedIban(iban)), el('small', el('bdi', holder))];
 }
 
 /**

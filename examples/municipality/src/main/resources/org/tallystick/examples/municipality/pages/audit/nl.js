@@ -146,13 +146,14 @@ export default {
   'lines.theFamily': 'Het gezin',
   'lines.byShop': 'De ontvanger',
   'lines.madeBy': 'gemaakt door',
+  'lines.approvedBy': 'goedgekeurd door',
   'lines.letterBy': 'brief van',
   'lines.showProof': 'Toon het bewijs',
   'lines.checkAll': 'Controleer alle regels',
   'lines.allProven':
     'Alle regels zijn bewezen ({count:number}): elke is geboekt zoals er staat. Dat bewijst niet wie de telefoon ' +
     'of het papier had.',
-  'right.title': 'Eén houder',
+  'right.title': 'Houder',
   'right.intro': 'Alleen de gemeente weet wie dit pseudoniem heeft:',
   'evidence.block': 'Definitief in blok {height}.',
   'evidence.grant': 'Toegekend door: {officers}. Het grootboek kan niet tonen dat de persoon bestaat.',
@@ -163,7 +164,7 @@ export default {
   'signed.PHONE_OFFLINE':
     'Een telefoon tekende voor hoogstens {most}, en de winkel koos het bedrag. Die is geopend met een brief van: ' +
     '{officers}.',
-  'signed.CLAIM': 'Een telefoon tekende een declaratie van {most}. Die is geopend met een brief van: {officers}.',
+  'signed.CLAIM': 'Een telefoon van deze houder tekende een declaratie van {most}. Goedgekeurd door: {officers}.',
   'signed.COUPON':
     'Geen houder tekende. Iemand met de code van een bon stond {most} toe. De bon is gemaakt door: {officers}.',
   'signed.CARD_AND_PIN':
@@ -197,12 +198,12 @@ export default {
     'De rekening van een gezin is niet zichtbaar. U ziet een wijziging zodra een uitbetaling ergens anders heen ' +
     'gaat dan de vorige, met de medewerkers van die uitbetaling.',
   'accounts.none': 'In dit jaar is geen rekening gewijzigd.',
-  'accounts.before': 'Voor',
-  'accounts.after': 'Na',
+  'accounts.before': 'Was',
+  'accounts.after': 'Werd',
   'accounts.first': 'geen',
   'accounts.changed': 'gewijzigd',
   'accounts.officers': 'Medewerkers',
-  'payee.title': 'Eén winkel',
+  'payee.title': 'Winkel',
   'payee.dossier': 'Het dossier',
-  'payee.sales': 'De verkopen',
+  'payee.sales': 'Verkopen per regeling',
 };
