@@ -72,18 +72,19 @@ final class LimitedIssuer {
 
     private void appoint() {
         List<Call<?>> calls = new ArrayList<>();
-        for (AccountId issuer : List.of(sender.account(), office.account())) {
-            calls.add(new AdmitAccount(MadeUpTown.TOWN, issuer));
-            calls.add(new AccessContract.Grant(
-                    new AccessContract.Holder(Entitlement.ISSUER, issuer, scheme.name()),
-                    new AccessContract.Terms(Optional.empty(), ONE_RIGHT)));
-        }
+        calls.add(new AdmitAccount(MadeUpTown.TOWN, office.account()));
         ApplicationClient registrar = town.client(town.signer(StaffSignIn.SIGNER));
         for (PrivateKey trainee : trainees) {
             AccountId account = AccountCodec.idOf(trainee.publicKey());
+            calls.add(new AdmitAccount(MadeUpTown.TOWN, account));
             calls.add(new AccessContract.Grant(
                     new AccessContract.Holder(ROLE, account, MadeUpTown.TOWN), AccessContract.Terms.UNLIMITED));
             RawCalls.send(town, registrar, new Enrol(MadeUpTown.TOWN, account, Secrets.random()));
+        }
+        for (AccountId issuer : List.of(sender.account(), office.account())) {
+            calls.add(new AccessContract.Grant(
+                    new AccessContract.Holder(Entitlement.ISSUER, issuer, scheme.name()),
+                    new AccessContract.Terms(Optional.empty(), ONE_RIGHT)));
         }
         town.decide(calls.toArray(Call<?>[]::new));
     }
