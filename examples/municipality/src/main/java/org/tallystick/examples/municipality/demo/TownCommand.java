@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
         description = "Starts a made-up town with four nodes, and prints an address for each role.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
+    private static final long PAYMENTS_PER_FAMILY = 30;
 
     @Option(
             names = "--dir",
@@ -92,7 +93,7 @@ public final class TownCommand implements Callable<Integer> {
     }
 
     private int tell(MadeUpTown town) throws IOException {
-        YearFigures figures = SchoolYear.live(town, families, System.out::println);
+        YearFigures figures = SchoolYear.live(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
         System.out.println(figures.toJson());
         if (json != null) {
             Files.writeString(json, figures.toJson() + "\n");

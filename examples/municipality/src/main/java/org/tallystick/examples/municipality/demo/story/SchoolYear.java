@@ -23,7 +23,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.BlockRight
 public final class SchoolYear {
     static final int WEEKS = 52;
 
-    private static final long PAYMENTS_PER_FAMILY = 30;
     private static final int WEEKS_PER_PAYOUT = 5;
     private static final List<Integer> WEEKS_WITH_KILLS = List.of(7, 21, 35);
 
@@ -51,10 +50,12 @@ public final class SchoolYear {
     /**
      * Lives the year in a new town that is not open yet, and closes that.
      *
-     * @param families 50 to 9,000; each makes 30 payments on average
+     * @param families 28 to 9,000
+     * @param payments of all families together; from 10 to 30 for each
      * @param reader gets a line for each event
      */
-    public static YearFigures live(MadeUpTown town, int families, Consumer<String> reader) throws IOException {
+    public static YearFigures live(MadeUpTown town, int families, long payments, Consumer<String> reader)
+            throws IOException {
         Stopwatch duration = new Stopwatch();
         Consumer<String> log = line ->
                 reader.accept(String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
@@ -69,12 +70,11 @@ public final class SchoolYear {
         people.equip(town, books);
         log.accept("phones are activated, and cards printed");
         Scene scene = new Scene(town, people, books, new Shopping(town, people, books), new Payday(town, books), log);
-        return new SchoolYear(scene).fromTheFirstDay(duration);
+        return new SchoolYear(scene).fromTheFirstDay(payments, duration);
     }
 
-    private YearFigures fromTheFirstDay(Stopwatch duration) throws IOException {
+    private YearFigures fromTheFirstDay(long payments, Stopwatch duration) throws IOException {
         SecondBooks books = scene.books();
-        long payments = PAYMENTS_PER_FAMILY * scene.people().families().size();
         double firstRestart = outages.restart();
         for (int week = 0; week < WEEKS; week++) {
             week(week, (payments - 1) * (week + 1) / WEEKS);
