@@ -1,5 +1,6 @@
 package org.tallystick.contracts.entitlement;
 
+import java.time.Instant;
 import org.tallystick.model.AccountId;
 
 /**
@@ -86,7 +87,9 @@ public final class Entitlement extends HolderRecords {
                 table("offsets", Payee.class, Boolean.class),
                 table("periods", PeriodId.class, Period.class),
                 lookup("payouts", PayoutId.class, Payout.class),
-                lookup("entries", EntryId.class, Payee.class));
+                lookup("entries", EntryId.class, Payee.class),
+                lookup("lastBlocks", AccountId.class, Instant.class),
+                lookup("lastSuspensions", ShopId.class, Instant.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {

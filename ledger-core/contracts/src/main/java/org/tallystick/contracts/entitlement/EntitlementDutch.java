@@ -239,6 +239,8 @@ final class EntitlementDutch {
             end = einde
             enterBill = rekening invoeren
             entries = bankboekingen
+            lastBlocks = laatste blokkades
+            lastSuspensions = laatste schorsingen
             entry = bankboeking
             from = van
             granted = toegekend

@@ -24,7 +24,7 @@ public abstract class HolderRecords extends PayoutRecords {
     /** The phone hands over to a new key, and stops working. */
     public record Move(Signed<Possession> phone) implements Deed {}
 
-    /** Blocks any card of the same right for good. */
+    /** Blocks paper of the same right, or the signing phone itself, for good; never the other parent's phone. */
     public record ReportLost(AccountId card) implements Deed {}
 
     /** Voids the phone's pass that has the same number as the instruction, whether or not that is signed yet. */

@@ -39,7 +39,9 @@ record HolderRules(EntitlementTables tables, CardRules cards, BookingRules booki
         if (deed instanceof Move move) {
             cards.move(context, signer, move.phone());
         } else if (deed instanceof ReportLost lost) {
-            require(tables.card(context, lost.card()).right().equals(phone.right()), new NoRight());
+            Card card = tables.card(context, lost.card());
+            require(card.right().equals(phone.right()), new NoRight());
+            require(card.medium() != Medium.PHONE || lost.card().equals(signer), new WrongMedium());
             cards.end(context, lost.card(), CardState.BLOCKED);
         } else if (deed instanceof Collect collect) {
             bookings.collect(context, collect.payment(), paymentOf(context, phone, collect.payment()));

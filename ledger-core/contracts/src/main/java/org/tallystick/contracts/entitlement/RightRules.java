@@ -16,6 +16,7 @@ import org.tallystick.contracts.entitlement.RightRecords.AboveMaximum;
 import org.tallystick.contracts.entitlement.RightRecords.AlreadyIssued;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
 import org.tallystick.contracts.entitlement.RightRecords.BlockSet;
+import org.tallystick.contracts.entitlement.RightRecords.Blocked;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Granted;
@@ -87,11 +88,13 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Right right = tables.right(context, call.right());
         authority.clerkOrIssuer(context, right.scheme().name(), Amount.ZERO);
         setBlocked(context, call.right(), right, true);
+        tables.lastBlocks().put(context, call.right(), context.timestamp());
     }
 
     void unblock(UnblockRight call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, call.right());
         authority.issuer(context, right.scheme().name(), Amount.ZERO);
+        require(!Authority.isOrderedBefore(context, tables.lastBlocks().get(context, call.right())), new Blocked());
         setBlocked(context, call.right(), right, false);
     }
 

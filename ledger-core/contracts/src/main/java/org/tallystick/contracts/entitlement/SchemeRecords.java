@@ -287,7 +287,7 @@ public abstract class SchemeRecords extends RecordContract {
     @AlwaysPossible
     public record Suspend(Town town, AccountId shop) implements Call<Void> {}
 
-    /** An issuer of the whole town ends a suspension. */
+    /** An issuer of the whole town ends a suspension; reverts with {@link Suspended} if one came after the order was prepared. */
     public record Reinstate(Town town, AccountId shop) implements Call<Void> {}
 
     /** State, terms and totals of a scheme. */

@@ -2,6 +2,7 @@ package org.tallystick.contracts.entitlement;
 
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
@@ -17,6 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
+import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
 import org.tallystick.contracts.entitlement.SchemeRecords.SuspensionSet;
 import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.contracts.entitlement.SchemeRecords.Wish;
@@ -53,10 +55,13 @@ record ShopRules(EntitlementTables tables, Authority authority) {
     void suspend(Suspend call, CallContext context) throws ContractRevert {
         authority.clerkOrIssuer(context, call.town().name(), Amount.ZERO);
         setSuspended(context, call.town(), call.shop(), true);
+        tables.lastSuspensions().put(context, new ShopId(call.town(), call.shop()), context.timestamp());
     }
 
     void reinstate(Reinstate call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.town().name(), Amount.ZERO);
+        Optional<Instant> last = tables.lastSuspensions().get(context, new ShopId(call.town(), call.shop()));
+        require(!Authority.isOrderedBefore(context, last), new Suspended());
         setSuspended(context, call.town(), call.shop(), false);
     }
 

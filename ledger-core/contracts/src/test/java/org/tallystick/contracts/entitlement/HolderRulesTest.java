@@ -72,6 +72,21 @@ class HolderRulesTest extends TownBench {
     }
 
     @Test
+    void aParentCannotEndTheOtherParentsPhoneWhoeverRelays() throws Exception {
+        AccountId right = bench.account("child of two");
+        List<AccountId> letters = List.of(bench.account("mother's letter"), bench.account("father's letter"));
+        AccountId mother = bench.account("mother");
+        AccountId father = bench.account("father");
+        order(new Issue(SCHEME, right, cents(100), letters));
+        instruct(letters.get(0), new Activate(possession(mother, right, Medium.PHONE)));
+        instruct(letters.get(1), new Activate(possession(father, right, Medium.PHONE)));
+
+        assertReverts(new WrongMedium(), () -> instruct(father, new ReportLost(mother)));
+        instruct(father, new ReportLost(father));
+        pay(mother, shop, Mode.EXACT, Product.ANY, 100);
+    }
+
+    @Test
     void theKeysOnPaperGiveNoInstructions() throws Exception {
         PaymentId reserved = reserve(100);
         for (AccountId paper : List.of(coupon("coupon", 100), pinCard(100, 100))) {

@@ -31,6 +31,7 @@ import org.tallystick.application.internal.Filing.Filer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -53,7 +54,11 @@ final class OperationDispatcher {
     /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
     private static final int MAX_OF_KNOWN = 100_000;
 
+    /** Of the 64 workers. The others are for staff, and for the accounts that the organisation has admitted. */
+    private static final int WORKERS_FOR_GUESTS = 48;
+
     private final RunningKit kit;
+    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS);
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
@@ -76,10 +81,16 @@ final class OperationDispatcher {
         }
         try {
             Caller caller = new Caller(kit, account, kit.personOf(account));
-            return operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
+            Supplier<CompletableFuture<Bytes>> work =
+                    () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
+            return caller.isStaff() ? work.get() : guests.serve(() -> isAdmitted(account), work);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }
+    }
+
+    private boolean isAdmitted(AccountId account) {
+        return kit.query(new OrganisationOf(account)).equals(Optional.of(kit.organisation()));
     }
 
     private CompletableFuture<Bytes> read(Registered operation, Caller caller, Bytes json) {

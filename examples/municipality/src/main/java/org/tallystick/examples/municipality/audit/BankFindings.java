@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+import org.tallystick.examples.municipality.payouts.DebitWitnesses.Testimony;
 import org.tallystick.model.AccountId;
 
 /** The rules about what the bank is said to have done. The ledger cannot know that; the auditor must ask the bank. */
@@ -54,6 +55,21 @@ final class BankFindings {
                     .paying(ofPeriod));
         }
         return found;
+    }
+
+    /** One finding for each officer on whose word alone debits of a period rest. */
+    static List<AuditFinding> unconfirmed(long period, List<Testimony> debits) {
+        return AuditFacts.groups(debits, Testimony::person).stream()
+                .map(own -> new AuditFinding(
+                        FindingRule.DEBIT_UNCONFIRMED,
+                        AuditFacts.latest(own, Testimony::at),
+                        /* cents= */ 0,
+                        own.size(),
+                        List.of(),
+                        List.of(),
+                        List.of(own.get(0).person()),
+                        List.of(period)))
+                .toList();
     }
 
     private static boolean isDebit(Settled settled) {

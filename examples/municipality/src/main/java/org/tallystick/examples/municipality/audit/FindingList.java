@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers;
@@ -24,6 +25,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
+import org.tallystick.examples.municipality.payouts.DebitWitnesses;
 import org.tallystick.examples.municipality.requests.Complaint;
 import org.tallystick.model.AccountId;
 
@@ -57,18 +59,30 @@ record FindingList(Town town) {
         YearRecords records = new YearRecords(town, year);
         Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
         List<PayoutTrail> payouts = new PayoutTrails(town).of(year);
-        return Stream.of(
-                        AccountFindings.of(shops, payouts),
-                        TwinFindings.of(shops.values()),
-                        PaperFindings.of(records.madePayments(), shops, records.takings()),
-                        BankFindings.of(payouts, town.kit().now()),
-                        FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
-                        StaffFindings.of(records.orders(), records.persons(), records.began()),
-                        records.plainFindings(),
-                        complaints(year))
-                .flatMap(List::stream)
+        return Stream.<Supplier<List<AuditFinding>>>of(
+                        () -> AccountFindings.of(shops, payouts),
+                        () -> TwinFindings.of(shops.values()),
+                        () -> PaperFindings.of(records.madePayments(), shops, records.takings()),
+                        () -> BankFindings.of(payouts, town.kit().now()),
+                        () -> unconfirmedDebits(payouts),
+                        () -> FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
+                        () -> StaffFindings.of(records.orders(), records.persons(), records.began()),
+                        records::raises,
+                        records::writeOffs,
+                        records::uncovered,
+                        () -> complaints(year))
+                .flatMap(rules -> LongLists.apply(rules, year.start()).stream())
                 .filter(finding -> year.has(finding.at()))
                 .sorted(Comparator.comparing(AuditFinding::at).reversed());
+    }
+
+    private List<AuditFinding> unconfirmedDebits(List<PayoutTrail> payouts) {
+        DebitWitnesses witnesses = new DebitWitnesses(town);
+        return payouts.stream()
+                .map(PayoutTrail::period)
+                .distinct()
+                .flatMap(period -> BankFindings.unconfirmed(period, witnesses.unconfirmed(period)).stream())
+                .toList();
     }
 
     /** All of the year, also those that officers have closed: they may be the ones complained of. */

@@ -2,6 +2,8 @@ package org.tallystick.examples.municipality.audit;
 
 /** Why something needs a look, the gravest first. {@code docs/audit.md} gives the bounds of each rule. */
 public enum FindingRule {
+    /** Some rules could not be applied, as when a list is too long. The others were. */
+    RULES_NOT_APPLIED,
     /** A shop was paid on an account that its adopted dossier did not have then. */
     PAID_TO_UNKNOWN_ACCOUNT,
     /** An order was approved whose calls the service has not filed. */
@@ -32,6 +34,8 @@ public enum FindingRule {
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */
     PAYOUT_RETURNED,
+    /** Only an officer who also fetched the payment file has uploaded a statement with these debits. */
+    DEBIT_UNCONFIRMED,
     /** Payouts have had no debit for long. */
     PAYOUT_NOT_DEBITED,
     /** The budget has paid a refund that a payee owed. */

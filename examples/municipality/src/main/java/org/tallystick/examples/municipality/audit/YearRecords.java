@@ -35,7 +35,7 @@ record YearRecords(Town town, AuditYear year) {
             left join ledger_entitlement_plans s on s.name = p.sale_scheme_name
             where e.block_time >= ? and e.block_time < ? and p.booking = 'PAID'
             and p.sale_amount - p.refunded + p.uncovered > 0 and p.sale_scheme_name like ? and %s
-            order by p.sale_at""";
+            order by p.sale_at, p.source, p.number""";
 
     private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
 
@@ -66,7 +66,7 @@ record YearRecords(Town town, AuditYear year) {
             left join ledger_entitlement_payments p on p.source = c.source and p.number = c.number
             left join ledger_entitlement_refunded_events e on e.payment_source = c.source and e.payment_number = c.number
             where e.block_time >= ? and e.block_time < ? and c.payee_scheme_name like ?
-            group by c.payee_account, c.source, c.number order by 1""";
+            group by c.payee_account, c.source, c.number order by c.source, c.number""";
 
     List<OrderTrail> orders() {
         return town.kit()
@@ -119,22 +119,20 @@ record YearRecords(Town town, AuditYear year) {
     }
 
     private Stream<MadePayment> made(String sql) {
-        return town
-                .kit()
-                .lists()
-                .select(
-                        sql,
-                        row -> new MadePayment(
-                                Columns.hash(row, 1),
-                                Columns.time(row, 2),
-                                Columns.account(row, 3),
-                                Columns.account(row, 4),
-                                row.getLong(5),
-                                Columns.time(row, 6),
-                                Columns.time(row, 7)),
-                        year.lookBack(),
-                        year.end(),
-                        Columns.schemesOf(town))
+        return LongLists.select(
+                town.kit().lists(),
+                sql,
+                row -> new MadePayment(
+                        Columns.hash(row, 1),
+                        Columns.time(row, 2),
+                        Columns.account(row, 3),
+                        Columns.account(row, 4),
+                        row.getLong(5),
+                        Columns.time(row, 6),
+                        Columns.time(row, 7)),
+                year.lookBack(),
+                year.end(),
+                Columns.schemesOf(town))
                 .stream();
     }
 
@@ -153,27 +151,31 @@ record YearRecords(Town town, AuditYear year) {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** The findings that need no judgement: every raise and write-off by its order, and what is uncovered now by its payee. */
-    List<AuditFinding> plainFindings() {
-        return Stream.of(
-                        AuditFinding.merged(each(FindingRule.GRANT_RAISED, RAISES), AuditFinding::orders),
-                        AuditFinding.merged(each(FindingRule.REFUND_WRITTEN_OFF, WRITE_OFFS), AuditFinding::orders),
-                        AuditFinding.merged(each(FindingRule.REFUND_UNCOVERED, UNCOVERED), AuditFinding::accounts))
-                .flatMap(List::stream)
-                .toList();
+    /** Every raise, by its order. */
+    List<AuditFinding> raises() {
+        return AuditFinding.merged(each(FindingRule.GRANT_RAISED, RAISES), AuditFinding::orders);
+    }
+
+    /** Every write-off, by its order. */
+    List<AuditFinding> writeOffs() {
+        return AuditFinding.merged(each(FindingRule.REFUND_WRITTEN_OFF, WRITE_OFFS), AuditFinding::orders);
+    }
+
+    /** What is uncovered now, by its payee. */
+    List<AuditFinding> uncovered() {
+        return AuditFinding.merged(each(FindingRule.REFUND_UNCOVERED, UNCOVERED), AuditFinding::accounts);
     }
 
     private List<AuditFinding> each(FindingRule rule, String sql) {
-        return town.kit()
-                .lists()
-                .select(
-                        sql,
-                        row -> AuditFinding.of(rule, Columns.time(row, 1))
-                                .worth(row.getLong(2), 1)
-                                .about(Stream.of(Columns.account(row, 3)))
-                                .by(Columns.hashIfAny(row, 4).stream()),
-                        year.start(),
-                        year.end(),
-                        Columns.schemesOf(town));
+        return LongLists.select(
+                town.kit().lists(),
+                sql,
+                row -> AuditFinding.of(rule, Columns.time(row, 1))
+                        .worth(row.getLong(2), 1)
+                        .about(Stream.of(Columns.account(row, 3)))
+                        .by(Columns.hashIfAny(row, 4).stream()),
+                year.start(),
+                year.end(),
+                Columns.schemesOf(town));
     }
 }

@@ -47,6 +47,12 @@ public final class BankDossiers {
                 Index.of(SeenBookings.class, "period", seen -> List.of(seen.period()));
     }
 
+    /** A second officer's upload has shown debits that rested on the word of one who fetched the payment file. */
+    public record ConfirmedDebits(long period, Hash person, List<String> references) {
+        static final Index<ConfirmedDebits> BY_PERIOD =
+                Index.of(ConfirmedDebits.class, "period", confirmed -> List.of(confirmed.period()));
+    }
+
     /**
      * Why two officers book something, or close a task. It counts once their order has adopted it.
      *
@@ -75,6 +81,7 @@ public final class BankDossiers {
             BankUpload.KIND,
             Kind.of(BankFile.class).with(BankFile.BY_PERIOD).with(BankFile.BY_HOUSEHOLD),
             Kind.of(SeenBookings.class).listed().with(SeenBookings.BY_PERIOD),
+            Kind.of(ConfirmedDebits.class).listed().with(ConfirmedDebits.BY_PERIOD),
             Kind.of(BankDecision.class).listed().guarded(),
             Kind.of(FileHandout.class).listed().with(FileHandout.BY_PERIOD));
 

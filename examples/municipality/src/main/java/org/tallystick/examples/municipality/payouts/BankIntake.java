@@ -22,6 +22,7 @@ import org.tallystick.application.bank.PaymentFile.Rejected;
 import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.BankDossiers.ConfirmedDebits;
 import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
@@ -113,6 +114,11 @@ final class BankIntake {
         evidence.keep(file, statements, named, request);
         List<Version<BankTask>> tasks = new BankTasks(town).raise(reading.tasks(), request);
         record(upload, reading, request);
+        List<Edit<ConfirmedDebits>> confirmations = new DebitWitnesses(town)
+                .confirmations(reading.repeated(), request.staff().orElseThrow().person());
+        if (!confirmations.isEmpty()) {
+            request.fileAll(confirmations);
+        }
         return reading.report(
                 book.unsettled().size(), tasks.stream().map(Version::id).toList(), settlements.follow(tasks, request));
     }

@@ -44,6 +44,7 @@ final class BankReading {
     private final Map<String, Long> byFileId = new HashMap<>();
     private final Map<Hash, BankTask> tasks = new LinkedHashMap<>();
     private final List<SeenBooking> seen = new ArrayList<>();
+    private final Map<Long, Set<String>> repeated = new HashMap<>();
     private final Set<PayoutId> debits = new LinkedHashSet<>();
     private final Set<Long> named = new TreeSet<>();
     private int known;
@@ -70,6 +71,11 @@ final class BankReading {
         return seen.stream()
                 .collect(Collectors.groupingBy(
                         booking -> byReference.get(booking.reference()).id().period()));
+    }
+
+    /** The references of the bookings that an earlier statement had shown too, by period. */
+    Map<Long, Set<String>> repeated() {
+        return repeated;
     }
 
     /** The payouts whose debit the ledger lacks. */
@@ -145,6 +151,9 @@ final class BankReading {
         Line ours = line.orElseThrow();
         if (conclusion != Conclusion.ALREADY_KNOWN) {
             seen.add(new SeenBooking(finding.reference(), conclusion == Conclusion.RETURNED, finding.booking()));
+        } else {
+            repeated.computeIfAbsent(ours.id().period(), period -> new TreeSet<>())
+                    .add(finding.reference());
         }
         if (conclusion == Conclusion.RETURNED && !ours.is(Settlement.RETURNED)) {
             addTask(finding, line);

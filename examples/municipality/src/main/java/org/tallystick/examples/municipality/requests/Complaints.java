@@ -40,7 +40,11 @@ import org.tallystick.model.Hash;
 /** Opens and lists complaints. Safe for use by several threads; methods block. */
 public record Complaints(Town town) {
     private static final int PAGE = 50;
-    private static final int MAX_OF_A_HOUSEHOLD = 900;
+
+    /** Of one household. Two parents, the desk and the household's questions stay within what one lookup answers. */
+    static final int MAX_OF_A_PARENT = 200;
+
+    static final int MAX_AT_DESK = 50;
 
     /** Whether a family has complained of a card, or of one of its payments. */
     public boolean isDisputed(AccountId card, Optional<Long> payment) {
@@ -107,10 +111,10 @@ public record Complaints(Town town) {
     /** The auditor's part is filed first. A repetition files what is missing. */
     private void open(Hash id, Complaint complaint, Optional<Parent> parent, String text, Clerk clerk) {
         if (town.dossiers().find(id, Complaint.class).isEmpty()) {
-            int earlier = town.dossiers()
-                    .lookup(Question.BY_SENDER, complaint.household())
-                    .size();
-            Operation.require(earlier < MAX_OF_A_HOUSEHOLD, "TooManyRequests");
+            List<Question> earlier = town.dossiers().lookup(Question.BY_SENDER, complaint.household()).stream()
+                    .map(Version::value)
+                    .toList();
+            Operation.require(hasRoom(earlier, parent), "TooManyRequests");
             clerk.file(Edit.create(id, complaint));
         }
         boolean isKept = !town.households().isBeingErased(town.dossiers().get(complaint.household(), Household.class));
@@ -119,6 +123,14 @@ public record Complaints(Town town) {
                     complaint.household(), parent, town.kit().now(), text, Optional.empty(), Optional.of(id), true);
             clerk.file(Edit.create(questionOf(id), words));
         }
+    }
+
+    /** Each parent has a share that nobody else can use up. Without a parent, an officer enters the complaint. */
+    static boolean hasRoom(List<Question> earlier, Optional<Parent> parent) {
+        long own = earlier.stream()
+                .filter(words -> words.complaint().isPresent() && words.parent().equals(parent))
+                .count();
+        return own < (parent.isPresent() ? MAX_OF_A_PARENT : MAX_AT_DESK);
     }
 
     private List<Hash> printersOf(Addressee addressee) {

@@ -66,6 +66,11 @@ export default {
   'advice.SETTLED_BY_HAND': "The order has the officers' explanation. Look for the amount in the bank's own statement.",
   'rule.PAYOUT_RETURNED': 'Booked as returned or rejected',
   'advice.PAYOUT_RETURNED': 'The amount is owed again. Check with the bank that the town really has it.',
+  'rule.DEBIT_UNCONFIRMED': 'Debits on the word of one officer',
+  'advice.DEBIT_UNCONFIRMED':
+    'Who fetched the payment file also brought the statement. Have a colleague get it from the bank and upload it.',
+  'rule.RULES_NOT_APPLIED': 'Some rules could not be applied',
+  'advice.RULES_NOT_APPLIED': 'A list may have been flooded on purpose. The log of your node says more.',
   'rule.PAYOUT_NOT_DEBITED': 'Payouts without a debit',
   'advice.PAYOUT_NOT_DEBITED':
     'They were ordered more than 14 days ago. Ask whether the file reached the bank, and was not changed.',

@@ -77,6 +77,11 @@ export default {
     'In de opdracht staat de uitleg van de medewerkers. Zoek het bedrag op in het afschrift van de bank zelf.',
   'rule.PAYOUT_RETURNED': 'Geboekt als retour of geweigerd',
   'advice.PAYOUT_RETURNED': 'Het bedrag is opnieuw verschuldigd. Ga bij de bank na of de gemeente het echt heeft.',
+  'rule.DEBIT_UNCONFIRMED': 'Afschrijvingen op het woord van één medewerker',
+  'advice.DEBIT_UNCONFIRMED':
+    'Wie het betaalbestand ophaalde, bracht ook het afschrift. Laat een collega het bij de bank halen en inlezen.',
+  'rule.RULES_NOT_APPLIED': 'Sommige regels konden niet worden toegepast',
+  'advice.RULES_NOT_APPLIED': 'Misschien is een lijst met opzet overspoeld. Het logbestand van uw node zegt meer.',
   'rule.PAYOUT_NOT_DEBITED': 'Uitbetalingen zonder afschrijving',
   'advice.PAYOUT_NOT_DEBITED':
     'De opdracht is ouder dan 14 dagen. Vraag of het bestand bij de bank is aangekomen, en niet is veranderd.',

@@ -136,6 +136,7 @@ export default {
   'dossier.BankFile': 'File from the bank',
   'dossier.SeenBookings': 'Bookings of the bank',
   'dossier.BankDecision': 'Decision on a bank matter',
+  'dossier.ConfirmedDebits': 'Debits that a colleague has confirmed',
   'dossier.FileHandout': 'Download of a payment file',
   'field.BankDecision.task': 'Matter',
   'field.BankDecision.explanation': 'Explanation',

@@ -136,6 +136,7 @@ export default {
   'dossier.BankFile': 'Bestand van de bank',
   'dossier.SeenBookings': 'Boekingen van de bank',
   'dossier.BankDecision': 'Besluit over een bankzaak',
+  'dossier.ConfirmedDebits': 'Afschrijvingen die een collega bevestigde',
   'dossier.FileHandout': 'Download van een betaalbestand',
   'field.BankDecision.task': 'Zaak',
   'field.BankDecision.explanation': 'Toelichting',

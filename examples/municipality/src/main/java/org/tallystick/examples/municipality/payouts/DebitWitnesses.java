@@ -1,0 +1,76 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.BankDossiers.ConfirmedDebits;
+import org.tallystick.examples.municipality.payouts.BankDossiers.FileHandout;
+import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
+import org.tallystick.model.Hash;
+
+/**
+ * Says on whose word a debit rests. Who fetched a payment file could have altered it, and made up the statement. Reads only listed
+ * dossiers. Safe for use by several threads; methods block.
+ */
+public record DebitWitnesses(Town town) {
+    private static final int REFERENCES_PER_DOSSIER = 100;
+
+    /** An officer has uploaded a statement that shows the debit of a payout. */
+    public record Testimony(String reference, Hash person, Instant at) {}
+
+    /** The debits of a period that only one officer has shown, who also fetched its payment file. */
+    public List<Testimony> unconfirmed(long period) {
+        Set<Hash> fetchers = BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
+                .map(handout -> handout.value().person())
+                .collect(Collectors.toSet());
+        Stream<Testimony> first =
+                BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream().flatMap(this::testimoniesOf);
+        Stream<Testimony> later = BankDossiers.all(town, ConfirmedDebits.BY_PERIOD, period).stream()
+                .flatMap(version -> version.value().references().stream()
+                        .map(reference ->
+                                new Testimony(reference, version.value().person(), version.at())));
+        return unconfirmed(Stream.concat(first, later), fetchers);
+    }
+
+    static List<Testimony> unconfirmed(Stream<Testimony> all, Set<Hash> fetchers) {
+        return all.collect(Collectors.groupingBy(Testimony::reference)).values().stream()
+                .filter(same -> same.stream().map(Testimony::person).distinct().count() == 1)
+                .map(same -> same.get(0))
+                .filter(only -> fetchers.contains(only.person()))
+                .toList();
+    }
+
+    private Stream<Testimony> testimoniesOf(Version<SeenBookings> seen) {
+        Hash person = town.dossiers()
+                .get(seen.value().upload(), BankUpload.class)
+                .value()
+                .person();
+        return seen.value().bookings().stream()
+                .filter(booking -> !booking.isReturn())
+                .map(booking -> new Testimony(booking.reference(), person, seen.at()));
+    }
+
+    /** What to file when a person's upload shows known debits again, whose references are given by period. */
+    List<Edit<ConfirmedDebits>> confirmations(Map<Long, Set<String>> repeated, Hash person) {
+        List<Edit<ConfirmedDebits>> edits = new ArrayList<>();
+        repeated.forEach((period, shown) -> {
+            List<String> references = unconfirmed(period).stream()
+                    .filter(only -> !only.person().equals(person))
+                    .map(Testimony::reference)
+                    .filter(shown::contains)
+                    .toList();
+            for (int from = 0; from < references.size(); from += REFERENCES_PER_DOSSIER) {
+                int to = Math.min(references.size(), from + REFERENCES_PER_DOSSIER);
+                edits.add(Edit.create(new ConfirmedDebits(period, person, references.subList(from, to))));
+            }
+        });
+        return edits;
+    }
+}
