@@ -4,7 +4,7 @@
 /** @import { Account, Party } from './names.js' */
 import { listSchemes } from '../common/town.js';
 import { card, dataTable, el, lines, link, linkButton, pathTo, read, row, timeColumn } from '../kit/kit.js';
-import { accountCell, accountText, officersLink, officersOf, partyLink, partyName, yearRow } from './names.js';
+import { accountText, holderAndIban, officersLink, officersOf, partyLink, partyName, yearRow } from './names.js';
 import { payoutsCard } from './payouts.js';
 import { t } from './texts.js';
 
@@ -27,7 +27,7 @@ function accountColumn(title, accountOf, ofFamily) {
   /** @type {(change: Change) => Child} */
   const show = (change) => {
     const account = accountOf(change);
-    return account ? accountCell(account) : value(change);
+    return account ? holderAndIban(account) : value(change);
   };
   return { title, value, show };
 }

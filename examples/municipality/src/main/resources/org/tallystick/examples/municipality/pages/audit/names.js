@@ -37,7 +37,7 @@ export function accountText({ holder, iban }) {
  * @param {Account} account
  * @returns {Child} for a table; a narrow one breaks the number between its groups
  */
-export function accountCell({ holder, iban }) {
+export function holderAndIban({ holder, iban }) {
   return [el('div.iban', printedIban(iban)), el('small', el('bdi', holder))];
 }
 

@@ -4,7 +4,7 @@
 /** @import { Account, Party } from './names.js' */
 import { listSchemes } from '../common/town.js';
 import { badge, card, dataTable, el, formatDay, link, linkButton, moneyColumn, pathTo, read, row } from '../kit/kit.js';
-import { accountCell, accountText, officersLink, officersOf, orderFinder, partyLink, partyName } from './names.js';
+import { accountText, holderAndIban, officersLink, officersOf, orderFinder, partyLink, partyName } from './names.js';
 import { t } from './texts.js';
 
 /** @typedef {{period: number, closed?: string, payouts: number, total: number, ordered: number, undone: number}} Period */
@@ -105,7 +105,7 @@ function accountOf({ account, payee }) {
 /** @param {Payout} payout */
 function accountCell(payout) {
   if (payout.account) {
-    return accountCell(payout.account);
+    return holderAndIban(payout.account);
   }
   return payout.payee.isShop ? badge('bad', accountOf(payout)) : accountOf(payout);
 }
