@@ -16,14 +16,14 @@ const PAGE = 25;
 const PAGE_OF_A_RIGHT = 1_000;
 
 /** What the officers beside a payment have done, as keys of texts. */
-const PART_OF_OFFICERS = {
+const PART_OF_OFFICERS = /** @type {const} */ ({
   PHONE: 'lines.letterBy',
   PHONE_OFFLINE: 'lines.letterBy',
   CARD_AND_PIN: 'lines.madeBy',
   COUPON: 'lines.madeBy',
   CLAIM: 'lines.approvedBy',
   ORDER: 'lines.madeBy',
-};
+});
 
 /**
  * @param {Record<string, string>} parameters `scheme` and `posting`; a `month`, `shop` or `basis`; the key `after`
