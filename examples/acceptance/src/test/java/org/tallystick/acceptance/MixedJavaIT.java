@@ -152,7 +152,9 @@ class MixedJavaIT {
             for (var future : results) {
                 CallResult<?> result = future.join();
                 String kind = result.call().getClass().getName();
-                tried.add(kind);
+                if (!(result.call() instanceof Offers.Describe)) { // it succeeds in the set-up, and for no single key
+                    tried.add(kind);
+                }
                 Outcome outcome = result.receiptOrThrow().outcome();
                 if (outcome instanceof Outcome.Succeeded) {
                     succeeded.add(kind);
@@ -165,6 +167,7 @@ class MixedJavaIT {
                 .as("calls that succeeded; others reverted with " + reasons)
                 .isEqualTo(tried);
         assertThat(reasons).contains("AlreadyWritten"); // there are more rounds than people
+        assertThat(reasons).contains("NeedsApproval");
     }
 
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
