@@ -4,7 +4,7 @@ import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { drawScreen } from './js/page/router.js';
 import { GATEWAY, checkSameLedger, readStatus, session, storedTrust } from './js/page/session.js';
-import { currentSignIn } from './js/page/shared-sign-in.js';
+import { currentSignIn } from './js/page/common-sign-in.js';
 import { Key, connect } from './tallystick.js';
 import { language } from './words.js';
 

@@ -19,7 +19,7 @@ export {
 export { duration, number, time } from './js/page/formats.js';
 export { title } from './js/page/labels.js';
 export { session, storedTrust } from './js/page/session.js';
-export { SIGN_IN_KEY, currentSignIn, shareSignIn, sharedSignIn, takeSignOutWish } from './js/page/shared-sign-in.js';
+export { SIGN_IN_KEY, currentSignIn, shareSignIn, sharedSignIn, takeSignOutWish } from './js/page/common-sign-in.js';
 export { sharedSignInBar } from './js/page/sign-in-bar.js';
 export { fields, sentence, show, story } from './js/page/values.js';
 

@@ -90,7 +90,7 @@ public final class PageFiles {
             "/js/page/screens/transaction.js",
             "/js/page/screens/trust.js",
             "/js/page/session.js",
-            "/js/page/shared-sign-in.js",
+            "/js/page/common-sign-in.js",
             "/js/page/sign-in-bar.js",
             "/js/page/texts.js",
             "/js/page/versions.js",

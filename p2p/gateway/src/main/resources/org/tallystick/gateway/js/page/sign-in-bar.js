@@ -1,11 +1,11 @@
 // The line in the header that says who is signed in, warns before the sign-in ends, and signs out.
 import { language } from '../../words.js';
 import { badge, el, fill, note } from './elements.js';
-import { leaveToSignOut, onSignInChange, sharedSignIn } from './shared-sign-in.js';
+import { leaveToSignOut, onSignInChange, sharedSignIn } from './common-sign-in.js';
 import { phrase, t } from './texts.js';
 
 /** @import { Child } from './elements.js' */
-/** @import { SharedSignIn } from './shared-sign-in.js' */
+/** @import { SharedSignIn } from './common-sign-in.js' */
 
 const WARNING_MILLIS = 15 * 60_000;
 

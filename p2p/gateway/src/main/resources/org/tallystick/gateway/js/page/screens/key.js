@@ -3,7 +3,7 @@ import { Key } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { card, el, facts, link } from '../elements.js';
 import { reconnect, session } from '../session.js';
-import { sharedSignIn } from '../shared-sign-in.js';
+import { sharedSignIn } from '../common-sign-in.js';
 import { t } from '../texts.js';
 
 /** @import { Screen } from '../router.js' */
