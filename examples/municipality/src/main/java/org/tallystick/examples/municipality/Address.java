@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality;
 import java.util.Locale;
 
 /**
- * Where somebody lives or trades.
+ * The postal address of a household or a shop.
  *
  * @param number the house number with its addition, such as {@code 12-A}
  * @param postcode such as {@code 1234 AB}

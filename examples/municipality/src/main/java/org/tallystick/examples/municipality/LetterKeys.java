@@ -38,7 +38,7 @@ public final class LetterKeys {
         return code.key("");
     }
 
-    /** The key that activates one right. It does not follow from the code, so a code that somebody has kept opens no later right. */
+    /** The key that activates one right. It does not follow from the code, so a code that an officer has kept opens no later right. */
     public PrivateKey keyFor(Guardian guardian, AccountId right) {
         return PrivateKey.fromSeed(secrets.apply("letter key " + guardian.salt().toHex() + " "
                         + right.hash().toHex())

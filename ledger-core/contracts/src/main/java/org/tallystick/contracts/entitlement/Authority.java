@@ -13,7 +13,7 @@ import org.tallystick.model.Amount;
 
 /**
  * Checks the role of a call's sender, and keeps the total of what it has done with that role. Each method takes the cents that
- * the call puts within somebody's reach; they count for good, since giving room back would let one amount be used again.
+ * the call puts within a holder's reach; they count for good, since giving room back would let one amount be used again.
  */
 record Authority(StateMap<Mandate, Sum> mandates) {
     /** Checks for an issuer's order. */

@@ -122,7 +122,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
     /** The letter keeps track of its one phone, so that revoking it reaches a phone that has moved. */
     private void handOver(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
         Letter letter = tables.letters().get(context, id).orElseThrow();
-        // Whoever has seen the letter knows its key, so that key must never pay.
+        // Every reader of the letter knows its key, so that key must never pay.
         require(!phone.signer().equals(letter.key()), new AccountInUse(phone.signer()));
         add(context, phone, Medium.PHONE, letter.order(), Optional.empty());
         Instant activated = letter.activated().orElse(context.timestamp());

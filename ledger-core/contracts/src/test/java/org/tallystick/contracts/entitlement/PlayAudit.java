@@ -157,7 +157,7 @@ record PlayAudit(
                 || (isConfirmed && (!isReserved || !before.sells(sale.earner())));
     }
 
-    /** The cents that an issuer's order has brought within somebody's reach: grants, letters and paper. */
+    /** The cents that an issuer's order has brought within a holder's reach: grants, letters and paper. */
     long issued(Call<?> call) {
         long cents = 0;
         for (Map.Entry<AccountId, Right> entry : after.rights().entrySet()) {

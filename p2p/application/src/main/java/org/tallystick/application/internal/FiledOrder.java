@@ -30,7 +30,7 @@ record FiledOrder(PrepareOrder statement, AccountId preparer) {
         return out.toBytes();
     }
 
-    /** The steps in a file; empty unless they are those that the statement names, so whoever filed them need not be trusted. */
+    /** The steps in a file; empty unless they are those that the statement names, so the service that filed them need not be trusted. */
     Optional<List<ApprovalsContract.Step>> steps(Bytes file) {
         try {
             List<ApprovalsContract.Step> steps = decode(file.toBuffer());

@@ -35,7 +35,7 @@ public final class AuditPart {
                 WhoErased.class, Town.AUDITORS, (asked, request) -> new FamilyTrails(town).whoErased(asked.numbers()));
     }
 
-    /** An event belongs to an order if its transaction has a step of that, so many queries join on transactions. */
+    /** An event belongs to an order if its transaction has a step of that, which is why queries join on transactions. */
     private static void addIndexes(Application.Definition application) {
         application.index("ledger_approvals_step_done_events", "transaction_id");
         application.index("ledger_approvals_orders", "progress_at");

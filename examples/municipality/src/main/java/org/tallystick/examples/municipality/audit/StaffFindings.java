@@ -78,7 +78,7 @@ final class StaffFindings {
         return found.stream().map(finding -> finding.by(Stream.of(order.id()))).toList();
     }
 
-    /** In an office of two there is nobody else to ask. */
+    /** An office of two has no third officer to ask. */
     private static boolean isClosed(List<OrderTrail> ofPair, List<OrderTrail> all) {
         List<Hash> pair =
                 List.of(ofPair.get(0).preparer(), ofPair.get(0).approver().orElseThrow());

@@ -18,7 +18,7 @@ record YearRecords(Town town, AuditYear year) {
     /** For how long the payments of a phone count as those of the new letter that opened it. */
     private static final Duration LETTER_IS_NEW = Duration.ofDays(30);
 
-    /** Only those that two persons have signed: one alone could make so many that the list, and with it all findings, fails. */
+    /** Only those that two persons have signed: one officer could overflow the list, and so make all findings fail. */
     private static final String ORDERS = """
             select o.id, o.progress_at, o.preparer_person, o.approver_person, o.rejecter_person, o.progress_failed, h.id
             from ledger_approvals_orders o left join ledger_dossiers_heads h on h.id = o.id and h.organisation = o.office_scope

@@ -136,7 +136,7 @@ public final class MadeUpBank {
         return BankLetters.fileRejection(text(parse(paymentFile), "MsgId"), "AM04");
     }
 
-    /** Somebody transfers money to the town. Returns the bank's reference. */
+    /** A payer transfers money to the town. Returns the bank's reference. */
     public String transferToTown(String iban, long cents, String text, LocalDate day) {
         post(day, "", List.of(new Movement("NOTPROVIDED", "Rekeninghouder", iban, cents, text, /* isReturn= */ false)));
         return unreported.get(unreported.size() - 1).bankReference();

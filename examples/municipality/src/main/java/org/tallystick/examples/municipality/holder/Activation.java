@@ -42,7 +42,7 @@ import org.tallystick.model.Bytes;
 
 /** How a letter gets to a phone, and from there to the next. */
 record Activation(Town town, Handsets handsets) {
-    /** After so many a parent needs a new letter. Every one of them can block the letter, so none is ever dropped. */
+    /** The limit after which a parent needs a new letter. Every one of them can block the letter, so none is ever dropped. */
     private static final int MAX_PHONES = 50;
 
     /** Each new passkey is a version that is kept for years, and that an erasure must name. */

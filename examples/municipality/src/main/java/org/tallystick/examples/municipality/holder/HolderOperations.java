@@ -116,7 +116,7 @@ public final class HolderOperations {
     /** A page of the caller's payments in shops, the newest first, from 0; with the paper that works, and what has changed. */
     public record MyHistory(int page) implements Operation.Read<OwnHistory> {}
 
-    /** All by which a parent can see that somebody else has been at the family's money. */
+    /** All by which a parent can see that another person has used the family's money. */
     public record OwnHistory(
             List<OwnPayment> payments,
             boolean hasMore,

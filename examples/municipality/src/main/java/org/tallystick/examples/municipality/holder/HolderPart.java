@@ -22,7 +22,7 @@ import org.tallystick.model.Hash;
 
 /** Activation, recovery, and what a parent sees. */
 public final class HolderPart {
-    /** The town pays for each write, so one key gets only so many a minute. */
+    /** The town pays for each write, so each key has a limit for a minute. */
     public static final int WRITES_PER_MINUTE = 30;
 
     /** Codes that fit no letter, of all callers together. A right code does not count, so guessing locks nobody out. */

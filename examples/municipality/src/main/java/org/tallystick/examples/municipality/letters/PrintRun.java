@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
  * @param printer the pseudonym of the one officer who may see the codes
  */
 public record PrintRun(Hash printer, List<Envelope> envelopes) {
-    /** So many fit a dossier. */
+    /** The most that fit a dossier. */
     static final int MAX_ENVELOPES = 100;
 
     static final Index<PrintRun> BY_LETTER = Index.of(

@@ -20,10 +20,10 @@ import org.tallystick.model.MaxBytes;
  * only once it is final here, so neither a race nor a restart gives one more.
  */
 public final class Pins extends RecordContract {
-    /** So many wrong tries in a row lock a PIN for good. */
+    /** The number of wrong tries in a row that locks a PIN for good. */
     public static final int MAX_IN_A_ROW = 3;
 
-    /** So do so many in all; else a thief could guess twice between each two payments of the holder. */
+    /** The same limit for all tries; else a thief could guess twice between each two payments of the holder. */
     public static final int MAX_IN_ALL = 10;
 
     private static final String ENGLISH = """

@@ -38,7 +38,7 @@ final class BankIntake {
     private static final int MAX_TASKS = 10_000;
     private static final int BOOKINGS_PER_DOSSIER = 100;
 
-    /** An entry without a reference is compared with the payouts of so many of the last periods, beside the open ones. */
+    /** The number of last periods, beside the open ones, with which an entry without a reference is compared. */
     private static final int RECENT_PERIODS = 2;
 
     private final Town town;

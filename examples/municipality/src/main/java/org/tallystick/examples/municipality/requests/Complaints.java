@@ -125,7 +125,7 @@ public record Complaints(Town town) {
         }
     }
 
-    /** Each parent has a share that nobody else can use up. Without a parent, an officer enters the complaint. */
+    /** Each parent has a share that no other caller can use up. Without a parent, an officer enters the complaint. */
     static boolean hasRoom(List<Question> earlier, Optional<Parent> parent) {
         long own = earlier.stream()
                 .filter(words -> words.complaint().isPresent() && words.parent().equals(parent))

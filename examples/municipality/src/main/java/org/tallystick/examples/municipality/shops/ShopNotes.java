@@ -70,7 +70,7 @@ record ShopNotes(Town town) {
         return notes;
     }
 
-    /** A lost code is the easiest story with which to take over a shop's name, so another IBAN is said in so many words. */
+    /** A lost code is the easiest story with which to take over a shop's name, so another IBAN gets a warning of its own. */
     private static Note ofSuccession(Business old, AccountId successor, Content order) {
         boolean keepsIban = order.adoptions(Business.class).stream()
                 .map(Adoption::after)

@@ -5,7 +5,7 @@ import { signInCard, staffSignIn } from './sign-in.js';
 import { t } from './texts.js';
 
 /**
- * Connects with the key of whoever is signed in, and asks others to sign in. The server decides what they may do.
+ * Connects with the key of the signed-in person, and asks a visitor to sign in. The server decides what they may do.
  * @returns {Promise<import('./router.js').Screen | undefined>}
  */
 export async function gate() {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Runs attempts to steal, and gives each its verdict from what really happens. Nobody else may act meanwhile. */
+/** Runs attempts to steal, and gives each its verdict from what really happens. No other client may act meanwhile. */
 final class FraudJudge {
     private final Supplier<Object> money;
     private final List<FraudAttempt> attempts = new ArrayList<>();

@@ -56,7 +56,7 @@ final class Payday {
         return file;
     }
 
-    /** Somebody changes the payment file on its way to the bank. Returns what the town makes of the bank's statement. */
+    /** An officer changes the payment file on its way to the bank. Returns what the town makes of the bank's statement. */
     UploadReport payOutChanged(UnaryOperator<String> change) {
         String file = new String(treasury.download(closePeriod()), StandardCharsets.UTF_8);
         bank.submit(change.apply(file).getBytes(StandardCharsets.UTF_8));

@@ -34,7 +34,7 @@ record Population(
         DISHONEST
     }
 
-    /** One family in so many has cards instead of a phone. */
+    /** The number of families for each one that has cards instead of a phone. */
     private static final int FAMILIES_PER_CARD = 25;
 
     /** Two officers start three schemes, admit the shops, import the list and post the letters. */

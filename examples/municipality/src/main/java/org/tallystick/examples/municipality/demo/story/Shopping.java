@@ -34,7 +34,7 @@ final class Shopping {
     private static final int MIN_CENTS = 200;
     private static final int MAX_CENTS = 2_900;
 
-    /** A lane whose families have nothing left stops after so many tries for each payment of the week. */
+    /** The most tries for each payment of the week, so a lane stops when its families have nothing left. */
     private static final int MAX_TRIES = 10;
 
     /** A sale that the ledger and the books have. */

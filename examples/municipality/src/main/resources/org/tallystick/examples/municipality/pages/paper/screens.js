@@ -10,7 +10,7 @@ import { t } from './texts.js';
 
 export { memberPart } from './member-paper.js';
 
-/** `TracePaper` answers with so many. */
+/** The size of a page of `TracePaper`. */
 const PAGE = 50;
 
 /** @type {Record<string, Screen>} */
