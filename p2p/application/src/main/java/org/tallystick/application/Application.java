@@ -60,6 +60,9 @@ public abstract class Application implements NodeApplication {
         /** Lets the staff with these roles see all orders and the journal. */
         void oversight(String... roles);
 
+        /** Keeps handlers that strangers cannot take for the callers that a rule accepts. It is asked only under load. */
+        void keepRoomFor(Access callers);
+
         /** Adds public files to those of the kit, such as {@link Pages#beside}. */
         void files(Map<String, URL> files);
 

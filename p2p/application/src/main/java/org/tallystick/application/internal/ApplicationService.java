@@ -59,7 +59,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private ApplicationService(RunningKit kit, Blueprint blueprint) {
         this.kit = kit;
         this.blueprint = blueprint;
-        this.dispatcher = new OperationDispatcher(kit);
+        this.dispatcher = new OperationDispatcher(kit, blueprint::isRegular);
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);

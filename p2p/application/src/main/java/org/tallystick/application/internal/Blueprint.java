@@ -22,6 +22,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Pages;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
 
 /** All that an application has defined. Filled on one thread until {@link #seal}, and only read afterwards. */
@@ -44,6 +45,7 @@ final class Blueprint implements Application.Definition {
     private final Set<String> orderRoles = new TreeSet<>();
     private final List<Repeated> tasks = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
+    private final List<Access> regulars = new ArrayList<>();
     private volatile boolean isSealed;
 
     Blueprint(RunningKit kit, NodeApplication.Setup setup) {
@@ -93,6 +95,16 @@ final class Blueprint implements Application.Definition {
     public void keep(Kind<?> kind) {
         requireOpen();
         kit.catalogue().add(kind);
+    }
+
+    @Override
+    public void keepRoomFor(Access callers) {
+        requireOpen();
+        regulars.add(callers);
+    }
+
+    boolean isRegular(AccountId caller) {
+        return regulars.stream().anyMatch(rule -> rule.accepts(kit, caller));
     }
 
     @Override

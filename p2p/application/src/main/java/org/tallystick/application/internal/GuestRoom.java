@@ -5,31 +5,44 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 
-/** Bounds the workers that guests hold together, since anybody can make more keys. Safe for use by several threads. */
+/**
+ * Bounds the workers that guests hold together, since anybody can make more keys. Some seats are kept for regulars, whom the
+ * application knows. Safe for use by several threads.
+ */
 final class GuestRoom {
-    private final Semaphore seats;
+    private final Semaphore open;
+    private final Semaphore kept;
 
-    GuestRoom(int size) {
-        this.seats = new Semaphore(size);
+    GuestRoom(int open, int kept) {
+        this.open = new Semaphore(open);
+        this.kept = new Semaphore(kept);
     }
 
     /**
-     * Does the work of a caller who is not staff.
+     * Does the work of a caller who is not staff. The two questions are asked only when the open seats are taken.
      *
-     * @param isAdmitted whether the caller may work although the room is full; asked only then
-     * @throws LedgerBusyException if the room is full, and the caller is a guest
+     * @param isAdmitted whether the caller needs no seat
+     * @param isRegular whether the caller may take a kept seat
+     * @throws LedgerBusyException if there is no seat for the caller
      */
-    <T> T serve(BooleanSupplier isAdmitted, Supplier<T> work) {
-        if (seats.tryAcquire()) {
-            try {
-                return work.get();
-            } finally {
-                seats.release();
-            }
+    <T> T serve(BooleanSupplier isAdmitted, BooleanSupplier isRegular, Supplier<T> work) {
+        if (open.tryAcquire()) {
+            return seated(open, work);
         }
-        if (!isAdmitted.getAsBoolean()) {
-            throw new LedgerBusyException("too many requests of guests are under way");
+        if (isAdmitted.getAsBoolean()) {
+            return work.get();
         }
-        return work.get();
+        if (isRegular.getAsBoolean() && kept.tryAcquire()) {
+            return seated(kept, work);
+        }
+        throw new LedgerBusyException("too many requests of guests are under way");
+    }
+
+    private static <T> T seated(Semaphore seats, Supplier<T> work) {
+        try {
+            return work.get();
+        } finally {
+            seats.release();
+        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Access;
@@ -54,19 +55,23 @@ final class OperationDispatcher {
     /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
     private static final int MAX_OF_KNOWN = 100_000;
 
-    /** Of the 64 workers. The others are for staff, and for the accounts that the organisation has admitted. */
-    private static final int WORKERS_FOR_GUESTS = 48;
+    /** Of the 64 workers. Those beyond both are for staff, and for the accounts that the organisation has admitted. */
+    private static final int WORKERS_FOR_GUESTS = 24;
+
+    private static final int WORKERS_FOR_REGULARS = 24;
 
     private final RunningKit kit;
-    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS);
+    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
+    private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
 
-    OperationDispatcher(RunningKit kit) {
+    OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars) {
         this.kit = kit;
+        this.regulars = regulars;
         this.readings = new ReadingJournal(kit.link());
     }
 
@@ -83,7 +88,9 @@ final class OperationDispatcher {
             Caller caller = new Caller(kit, account, kit.personOf(account));
             Supplier<CompletableFuture<Bytes>> work =
                     () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
-            return caller.isStaff() ? work.get() : guests.serve(() -> isAdmitted(account), work);
+            return caller.isStaff()
+                    ? work.get()
+                    : guests.serve(() -> isAdmitted(account), () -> regulars.test(account), work);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }

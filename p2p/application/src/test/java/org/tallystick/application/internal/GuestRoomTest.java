@@ -8,15 +8,27 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 
 class GuestRoomTest {
-    private final GuestRoom room = new GuestRoom(1);
+    private final GuestRoom room = new GuestRoom(1, 1);
 
     private String asGuest(Supplier<String> work) {
-        return room.serve(() -> false, work);
+        return room.serve(() -> false, () -> false, work);
+    }
+
+    private String asRegular(Supplier<String> work) {
+        return room.serve(() -> false, () -> true, work);
+    }
+
+    @Test
+    void strangersCannotTakeTheSeatOfARegularAndRegularsHaveABoundToo() {
+        assertThatThrownBy(() -> asGuest(() -> asRegular(() -> asRegular(() -> "third"))))
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(asGuest(() -> asRegular(() -> "parent"))).isEqualTo("parent");
     }
 
     @Test
     void aFullRoomServesAnAdmittedAccount() {
-        assertThat(asGuest(() -> room.serve(() -> true, () -> "till"))).isEqualTo("till");
+        assertThat(asGuest(() -> room.serve(() -> true, () -> false, () -> "till")))
+                .isEqualTo("till");
     }
 
     @Test

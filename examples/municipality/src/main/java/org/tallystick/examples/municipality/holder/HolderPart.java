@@ -41,9 +41,9 @@ public final class HolderPart {
         }
         Handsets handsets = new Handsets(town);
         Activation activation = new Activation(town, handsets);
-        Access codes = Access.of(key -> handsets.byAnyCode(key).isPresent())
-                .or(Access.anyone(WRONG_CODES_PER_MINUTE))
-                .eachAtMost(WRITES_PER_MINUTE);
+        Access known = Access.of(key -> handsets.byAnyCode(key).isPresent());
+        application.keepRoomFor(town.holders().or(known));
+        Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).eachAtMost(WRITES_PER_MINUTE);
         Access phones =
                 Access.of(key -> town.households().byHandset(key).isPresent()).eachAtMost(WRITES_PER_MINUTE);
         application.act(UseLetter.class, codes, activation::useLetter);
