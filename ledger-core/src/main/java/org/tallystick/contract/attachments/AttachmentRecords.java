@@ -127,10 +127,10 @@ public abstract class AttachmentRecords extends RecordContract {
             boolean lossDeclared,
             @MaxItems(MAX_CONSENTS) List<@MaxBytes(64) String> holdsFor) implements Call<Void> {}
 
-    /** A holder's confirmation, signed with its node key, that it has carried out all orders up to a {@linkplain ErasureOrder#turn turn}. */
+    /** A holder's signed word that it has carried out all orders up to one, named by its {@code turn} and {@code turnHash}. */
     @Label(in = "en", value = "Note that this node has carried out the first {upTo} erasure orders in force.")
     @Label(in = "nl", value = "Noteer dat deze node de eerste {upTo} geldende wisopdrachten heeft uitgevoerd.")
-    public record Confirm(long upTo) implements Call<Void> {}
+    public record Confirm(long upTo, Hash turnHash) implements Call<Void> {}
 
     /** A holder fixes the root of its log of readings for a past day, counted from 1970 in UTC; once. */
     public record AnchorLog(long day, LogRoot log) implements Call<Void> {}
@@ -287,6 +287,7 @@ public abstract class AttachmentRecords extends RecordContract {
      * @param dueAt the end of its call-off period; equal to {@code at} without one
      * @param status where it stands
      * @param turn counts the orders as they come into force, from 1; 0 while this one is not in force
+     * @param turnHash covers this order and all before it in force, so that no other history has it; zero without a turn
      * @param height of the block in which it got its status
      * @param heldSince no holder had one of its attachments before this time
      * @param commitments its attachments
@@ -299,6 +300,7 @@ public abstract class AttachmentRecords extends RecordContract {
             Instant dueAt,
             OrderStatus status,
             long turn,
+            Hash turnHash,
             long height,
             Instant heldSince,
             List<Hash> commitments,
@@ -486,7 +488,7 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Dit account mag dit niet of niet meer lezen voor het doel {purpose}.")
     public record MayNotRead(@MaxBytes(32) String purpose) implements Reason {}
 
-    /** No class names the sending node, or its {@link Confirm} or {@link AnchorLog} has an impossible turn or day. */
+    /** No class names the sending node, or its {@link Confirm} or {@link AnchorLog} has a turn or day that this ledger lacks. */
     @Label(in = "en", value = "Only a holder can say this, about an order that exists or once about a past day.")
     @Label(in = "nl", value = "Alleen een houder kan dit zeggen, over een bestaande opdracht of een voorbije dag.")
     public record WrongWord() implements Reason {}

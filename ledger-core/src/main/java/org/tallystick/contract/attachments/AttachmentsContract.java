@@ -90,7 +90,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         act(KeepUntil.class, this::keepUntil);
         act(SetHold.class, this::hold);
         act(CheckIn.class, holders()::checkIn);
-        act(Confirm.class, holders()::confirm);
+        act(Confirm.class, orders()::confirm);
         act(AnchorLog.class, this::anchorLog);
         query(EntryOf.class, (of, state) -> entries().find(state, of.commitment()));
         query(EntriesFrom.class, this::entriesFrom);

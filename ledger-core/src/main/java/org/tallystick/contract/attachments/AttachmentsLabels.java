@@ -57,6 +57,7 @@ final class AttachmentsLabels {
             setHold = set a legal hold
             subject = person concerned
             subjects = attachments by person
+            turnHash = hash of the orders so far
             turns = orders in force
             upTo = up to turn
             word = confirmation
@@ -173,6 +174,7 @@ final class AttachmentsLabels {
             totals = totalen
             transaction = transactie
             turn = volgnummer
+            turnHash = hash van de opdrachten tot hier
             turns = ingegane wisopdrachten
             until = tot
             upTo = tot en met volgnummer

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
@@ -15,6 +16,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
 import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
 import org.tallystick.contract.attachments.AttachmentRecords.CannotCallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCalledOff;
@@ -29,8 +31,11 @@ import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.PublicKey;
@@ -46,14 +51,18 @@ record ErasureOrders(
         RegisterEntries entries,
         HolderRoll holders,
         RegisterTotals totals) {
-    /** The turn of an order that is not in force. */
-    private static final long NO_TURN = 0;
+    private static final Bytes TURN_TAG = Bytes.utf8("tallystick/erase");
 
     /** The most entries that one {@link Expire} looks at. */
     private static final int MAX_EXPIRED = AttachmentRecords.MAX_BATCH / 2;
 
     /** The key of a pending order. Its fields sort the orders of each organisation by the end of their period. */
     record PendingOrder(@MaxBytes(64) String organisation, Instant dueAt, long number) {}
+
+    /** An order's place among those in force, and the hash of all up to it. */
+    private record Turn(long number, Hash hash) {
+        static final Turn NONE = new Turn(0, Hash.ZERO);
+    }
 
     /** What is fixed when an order is given. */
     private record Given(long number, ErasureCause cause, Instant at, Instant dueAt) {}
@@ -133,17 +142,42 @@ record ErasureOrders(
             waiting.add(given.number());
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given, OrderStatus.PENDING, NO_TURN, named);
+        write(context, given, OrderStatus.PENDING, Turn.NONE, named);
         pending.put(context, new PendingOrder(organisationOf(named), given.dueAt(), given.number()), true);
         context.emit(new ErasurePending(given.number(), given.dueAt(), named.size()));
     }
 
     private void enforce(CallContext context, Given given, List<Registration> named) throws ContractRevert {
         named.forEach(entry -> entries.put(context, entry.erasedBy(given.number())));
-        long turn = totals.countTurn(context);
-        turns.put(context, turn, given.number());
+        Turn turn = nextTurn(context, named);
+        turns.put(context, turn.number(), given.number());
         write(context, given, OrderStatus.IN_FORCE, turn, named);
         context.emit(new ErasureOrdered(given.number(), given.cause(), named.size()));
+    }
+
+    /** The time is hashed, since a history that was set back may order the same attachments again, after they were put back. */
+    private Turn nextTurn(CallContext context, List<Registration> named) {
+        long number = totals.countTurn(context);
+        CanonicalWriter out = new CanonicalWriter(256)
+                .raw(TURN_TAG)
+                .hash(turnHash(context, number - 1).orElseThrow())
+                .i64(context.timestamp().toEpochMilli());
+        named.forEach(entry -> out.hash(entry.commitment()));
+        return new Turn(number, Sha256.hash(out.toArray()));
+    }
+
+    private Optional<Hash> turnHash(StateReader state, long turn) {
+        return turn == Turn.NONE.number()
+                ? Optional.of(Turn.NONE.hash())
+                : inTurn(state, turn).map(ErasureOrder::turnHash);
+    }
+
+    /** A signed confirmation outlives a restore or a recovery, after which its turn can be that of another order. */
+    void confirm(Confirm call, CallContext context) throws ContractRevert {
+        if (!turnHash(context, call.upTo()).equals(Optional.of(call.turnHash()))) {
+            throw new ContractRevert(new WrongWord());
+        }
+        holders.confirm(call.upTo(), context);
     }
 
     void callOff(CallOff call, CallContext context) throws ContractRevert {
@@ -181,7 +215,7 @@ record ErasureOrders(
                     .toList();
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given(order), OrderStatus.CALLED_OFF, NO_TURN, named);
+        write(context, given(order), OrderStatus.CALLED_OFF, Turn.NONE, named);
         context.emit(new ErasureCalledOff(number));
     }
 
@@ -222,7 +256,7 @@ record ErasureOrders(
         }
     }
 
-    private void write(CallContext context, Given given, OrderStatus status, long turn, List<Registration> named)
+    private void write(CallContext context, Given given, OrderStatus status, Turn turn, List<Registration> named)
             throws ContractRevert {
         ErasureOrder order = new ErasureOrder(
                 given.number(),
@@ -230,7 +264,8 @@ record ErasureOrders(
                 given.at(),
                 given.dueAt(),
                 status,
-                turn,
+                turn.number(),
+                turn.hash(),
                 context.height(),
                 heldSince(named),
                 named.stream().map(Registration::commitment).toList(),

@@ -13,7 +13,6 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
-import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
@@ -188,15 +187,13 @@ record HolderRoll(
         return consents;
     }
 
-    void confirm(Confirm call, CallContext context) throws ContractRevert {
+    /** Notes the sender's word for all orders up to a turn that exists. */
+    void confirm(long turn, CallContext context) throws ContractRevert {
         HolderStatus old = sender(context);
-        if (call.upTo() > totals.get(context).turns()) {
-            throw new ContractRevert(new WrongWord());
-        }
-        if (call.upTo() > old.confirmed()) {
-            nodes.put(context, context.sender(), old.confirmedUpTo(call.upTo()));
+        if (turn > old.confirmed()) {
+            nodes.put(context, context.sender(), old.confirmedUpTo(turn));
             Word confirmation = new Word(context.timestamp(), context.transactionId(), old.lastLoss());
-            words.put(context, new OfNode(context.sender(), call.upTo()), confirmation);
+            words.put(context, new OfNode(context.sender(), turn), confirmation);
         }
     }
 

@@ -128,6 +128,7 @@ final class ErasureConfirmer {
             settledTurn = ready.lastTurn();
             return Steps.done();
         }
+        ErasureOrder last = register.order(ready.lastTurn()); // read first, so that the next check covers it
         if (!history.holds()) {
             return Steps.done();
         }
@@ -135,6 +136,6 @@ final class ErasureConfirmer {
         if (!allowance.tryTake()) {
             return Steps.done();
         }
-        return register.call(new Confirm(ready.lastTurn())).thenRun(() -> settledTurn = ready.lastTurn());
+        return register.call(new Confirm(last.turn(), last.turnHash())).thenRun(() -> settledTurn = last.turn());
     }
 }

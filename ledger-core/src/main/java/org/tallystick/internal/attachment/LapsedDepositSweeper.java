@@ -22,7 +22,7 @@ final class LapsedDepositSweeper {
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
     /** A call that changes nothing. */
-    private static final Confirm TIME_BLOCK = new Confirm(0);
+    private static final Confirm TIME_BLOCK = new Confirm(0, Hash.ZERO);
 
     private final AttachmentLink link;
     private final HolderRuntime runtime;

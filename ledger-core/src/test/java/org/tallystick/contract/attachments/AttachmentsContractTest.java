@@ -57,11 +57,45 @@ class AttachmentsContractTest extends RegisterBench {
 
     private void confirmAll(String... names) throws ContractRevert {
         for (String name : names) {
-            bench.call(
-                    account(name),
-                    new Confirm(
-                            bench.query(new DutiesOf(account(name))).totals().turns()));
+            bench.call(account(name), confirmationOfAll());
         }
+    }
+
+    /** The same ledger, set back to before its first attachment. */
+    private static RegisterBench otherHistory() throws ContractRevert {
+        RegisterBench other = new RegisterBench() {};
+        other.setUpTheTown();
+        return other;
+    }
+
+    @Test
+    void aConfirmationFromALostHistoryCountsForNoOrderOfTheSameTurn() throws ContractRevert {
+        RegisterBench lost = otherHistory();
+        List<Hash> files = List.of(register(NOTES), register(NOTES), register(NOTES));
+        assertThat(List.of(lost.register(NOTES), lost.register(NOTES), lost.register(NOTES)))
+                .isEqualTo(files);
+
+        lost.erase(files.get(0));
+        long neverErased = erase(files.get(1));
+        Confirm ofAnotherOrder = lost.confirmationOfAll();
+        lost.erase(files.get(2));
+        erase(files.get(2));
+        Confirm ofTheSameOrderAfterAnother = lost.confirmationOfAll();
+
+        assertReverts(WrongWord.class, account("town"), ofAnotherOrder);
+        assertReverts(WrongWord.class, account("town"), ofTheSameOrderAfterAnother);
+        assertThat(receipt(neverErased).missing()).hasSize(2);
+    }
+
+    @Test
+    void aConfirmationFromALostHistoryDoesNotCountWhenItsOrderIsGivenAgain() throws ContractRevert {
+        RegisterBench lost = otherHistory();
+        lost.erase(lost.register(NOTES));
+        Hash putBack = register(NOTES);
+        bench.advance(Duration.ofMinutes(1));
+        erase(putBack);
+
+        assertReverts(WrongWord.class, account("town"), lost.confirmationOfAll());
     }
 
     @Test
@@ -132,7 +166,7 @@ class AttachmentsContractTest extends RegisterBench {
         assertReverts(AlreadyOrdered.class, () -> erase(bill));
         long atOnce = erase(register(NOTES));
         confirmAll("town", "neighbour");
-        assertReverts(WrongWord.class, account("town"), new Confirm(2));
+        assertReverts(WrongWord.class, account("town"), new Confirm(2, Hash.ZERO));
         assertThat(receipt(atOnce).isComplete()).isTrue();
         bench.advance(PERIOD.minusMinutes(1));
         bench.call(parent, new Expire("town"));

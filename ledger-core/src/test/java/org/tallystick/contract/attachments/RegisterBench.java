@@ -16,7 +16,10 @@ import org.tallystick.contract.GovernedBench;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
@@ -126,6 +129,12 @@ abstract class RegisterBench extends GovernedBench {
 
     long erase(Hash... commitments) throws ContractRevert {
         return bench.call(officer, new Erase(List.of(commitments)));
+    }
+
+    /** What a holder sends that has carried out every order in force. */
+    Confirm confirmationOfAll() throws ContractRevert {
+        long turn = bench.query(new DutiesOf(account("town"))).totals().turns();
+        return new Confirm(turn, bench.query(new OrderInTurn(turn)).orElseThrow().turnHash());
     }
 
     Registration entry(Hash commitment) throws ContractRevert {

@@ -107,6 +107,7 @@ class AttachmentServiceTest {
 
         assertThat(told).containsExactly(lost, ofNewHistory);
         assertThat(link.calls).hasExactlyElementsOfTypes(CheckIn.class, Confirm.class);
+        assertThat(link.calls).endsWith(new Confirm(1, ofNewHistory.turnHash()));
     }
 
     @Test

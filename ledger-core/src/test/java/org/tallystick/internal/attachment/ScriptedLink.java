@@ -79,6 +79,7 @@ final class ScriptedLink implements AttachmentLink {
                 NOW,
                 OrderStatus.IN_FORCE,
                 turn,
+                block.hash(),
                 block.height(),
                 NOW,
                 List.of(block.hash()),

@@ -286,7 +286,7 @@ class QuotaTest {
 
         assertThat(payerOf(BREDA_OFFICER, new AttachmentRecords.Erase(List.of(Hash.ZERO))))
                 .isEqualTo(new Payer(Payer.Purpose.ERASURE, "breda", Optional.empty()));
-        assertThat(List.of(new AttachmentRecords.Confirm(0), new AttachmentRecords.Expire("breda")))
+        assertThat(List.of(new AttachmentRecords.Confirm(0, Hash.ZERO), new AttachmentRecords.Expire("breda")))
                 .extracting(duty -> payerOf(7, duty))
                 .containsOnly(new Payer(Payer.Purpose.NODES, "breda", Optional.empty()));
     }

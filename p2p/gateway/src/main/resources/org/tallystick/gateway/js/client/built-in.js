@@ -8,7 +8,7 @@ const SCHEMA_HASHES = new Map([
   ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['approvals', '5cf8758bc750f98e6cceaf9aa90c8e2ad448dbab9bdb3da1ed7c9037a87c1562'],
-  ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
+  ['attachments', 'cb94ff5aefcde57b1b047d414a9bc1f6d5d7d20a673a0885e006f7814812663e'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
   ['members', 'e56450e928a82ad84d81c761f939831d0b408e8b7b44bbf926b07cf266fad180'],
