@@ -20,7 +20,8 @@ import org.tallystick.model.Hash;
  * the last of it from the others.
  *
  * <p>A deposit stays for years once a contract has accepted a call that names it, and a contract may accept any number.
- * So a client also has an allowance for all that it stores, which comes back evenly within a day.
+ * So a client and its widest group also have an allowance for all that they store, which comes back evenly within a day. A client
+ * gets no more than its group has left, so a few cannot use up that of their neighbours.
  */
 public final class DepositShares {
     private static final long MEMORY_OF_TIER = 24L << 20;
@@ -31,7 +32,8 @@ public final class DepositShares {
 
     private static final long MIN_DISK = 256L << 10;
 
-    private static final long BYTES_A_DAY = 1L << 30;
+    private static final long BYTES_A_DAY_OF_CLIENT = 1L << 30;
+    private static final long BYTES_A_DAY_OF_GROUP = 4L << 30;
     private static final long DAY_MILLIS = 24 * 3_600_000;
 
     private final Predicate<Hash> isUnnamed;
@@ -39,8 +41,30 @@ public final class DepositShares {
     private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
     private final Set<Held> onDisk = new HashSet<>();
 
-    /** When each client has its whole allowance again; only those that have not. */
-    private final Map<String, Long> refilledAt = new HashMap<>();
+
+    private final DailyAllowances clients = new DailyAllowances(BYTES_A_DAY_OF_CLIENT);
+    private final DailyAllowances groups = new DailyAllowances(BYTES_A_DAY_OF_GROUP);
+
+    /** Bytes a day for each of some names. Guarded by the shares. */
+    private static final class DailyAllowances {
+        private final long bytesADay;
+        /** When each name has its whole allowance again; only those that have not. */
+        private final Map<String, Long> refilledAt = new HashMap<>();
+
+        DailyAllowances(long bytesADay) {
+            this.bytesADay = bytesADay;
+        }
+
+        long used(String name, long now) {
+            refilledAt.values().removeIf(time -> time <= now);
+            return (refilledAt.getOrDefault(name, now) - now) * bytesADay / DAY_MILLIS;
+        }
+
+        void use(String name, long bytes, long now) {
+            long before = Math.max(now, refilledAt.getOrDefault(name, now));
+            refilledAt.put(name, before + bytes * DAY_MILLIS / bytesADay);
+        }
+    }
 
     /** What one deposit holds. */
     public final class Held {
@@ -61,7 +85,9 @@ public final class DepositShares {
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
                 } else {
-                    refilledAt.put(payer.client(), refilledAfter(this, millis.getAsLong()));
+                    long now = millis.getAsLong();
+                    clients.use(payer.client(), Math.max(bytes, MIN_DISK), now);
+                    groups.use(payer.widestGroup(), Math.max(bytes, MIN_DISK), now);
                 }
             }
         }
@@ -86,10 +112,12 @@ public final class DepositShares {
     public synchronized Held take(GatewayPayer payer, long bytes) {
         onDisk.removeIf(held -> held.commitment.filter(isUnnamed.negate()).isPresent());
         long now = millis.getAsLong();
-        refilledAt.values().removeIf(time -> time <= now);
         Held wanted = new Held(payer, bytes);
-        if (refilledAfter(wanted, now) - now > DAY_MILLIS) {
+        long ofClient = clients.used(payer.client(), now) + Math.max(bytes, MIN_DISK);
+        if (ofClient > BYTES_A_DAY_OF_CLIENT) {
             throw HttpProblem.busy("this client has deposited its 1 GiB for a day");
+        } else if (ofClient > BYTES_A_DAY_OF_GROUP - groups.used(payer.widestGroup(), now)) {
+            throw HttpProblem.busy("this client has its share of the 4 GiB a day of its organisation or network");
         } else if (!fits(wanted, underWay, MEMORY_OF_TIER, MIN_MEMORY)) {
             throw HttpProblem.busy("this client has its share of the deposits under way");
         } else if (!fits(wanted, onDisk, DISK_OF_TIER, MIN_DISK)) {
@@ -99,11 +127,6 @@ public final class DepositShares {
         underWay.add(wanted);
         onDisk.add(wanted);
         return wanted;
-    }
-
-    private long refilledAfter(Held deposit, long now) {
-        long before = Math.max(now, refilledAt.getOrDefault(deposit.payer.client(), now));
-        return before + Math.max(deposit.bytes, MIN_DISK) * DAY_MILLIS / BYTES_A_DAY;
     }
 
     private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {

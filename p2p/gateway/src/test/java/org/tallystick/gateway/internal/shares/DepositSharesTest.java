@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -70,6 +71,29 @@ class DepositSharesTest {
         now += Duration.ofHours(1).toMillis();
         assertThat(fill(member("town", 0), LARGEST)).isEqualTo(5);
         assertThat(fill(member("town", 1), LARGEST)).isPositive();
+    }
+
+    /** Has each deposit named at once; returns how many were stored. */
+    private int storeAll(GatewayPayer payer) {
+        int stored = 0;
+        for (int round = 0; round < 20; round++) {
+            stored += fill(payer, LARGEST);
+            unnamed.clear();
+        }
+        return stored;
+    }
+
+    @Test
+    void anOrganisationStoresFourGibibytesADayWithAnyNumberOfAccounts() {
+        List<Integer> stored = IntStream.range(0, 20)
+                .mapToObj(account -> storeAll(member("town", account)))
+                .toList();
+
+        assertThat(stored).startsWith(128, 128, 128, 64, 32);
+        assertThat(stored.stream().mapToInt(Integer::intValue).sum()).isEqualTo(512);
+        assertThat(storeAll(member("school", 0))).isEqualTo(128);
+        now += Duration.ofDays(1).toMillis();
+        assertThat(storeAll(member("town", 0))).isEqualTo(128);
     }
 
     @Test
