@@ -19,8 +19,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
-import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
@@ -134,7 +134,8 @@ abstract class RegisterBench extends GovernedBench {
     /** What a holder sends that has carried out every order in force. */
     Confirm confirmationOfAll() throws ContractRevert {
         long turn = bench.query(new DutiesOf(account("town"))).totals().turns();
-        return new Confirm(turn, bench.query(new OrderInTurn(turn)).orElseThrow().turnHash());
+        return new Confirm(
+                turn, bench.query(new OrderInTurn(turn)).orElseThrow().turnHash());
     }
 
     Registration entry(Hash commitment) throws ContractRevert {

@@ -41,7 +41,6 @@ public final class DepositShares {
     private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
     private final Set<Held> onDisk = new HashSet<>();
 
-
     private final DailyAllowances clients = new DailyAllowances(BYTES_A_DAY_OF_CLIENT);
     private final DailyAllowances groups = new DailyAllowances(BYTES_A_DAY_OF_GROUP);
 
