@@ -481,7 +481,12 @@ public final class ContractBench {
 
     /** A copy of the first contract's state. */
     public SortedMap<Bytes, Bytes> state() {
-        return Collections.unmodifiableSortedMap(chain.stateOf(contracts.first()));
+        return state(contracts.first());
+    }
+
+    /** A copy of any contract's state; empty if the bench lacks the contract. */
+    public SortedMap<Bytes, Bytes> state(ContractId contract) {
+        return Collections.unmodifiableSortedMap(chain.stateOf(contract));
     }
 
     /** Replaces the first contract's state without a call. */

@@ -117,12 +117,17 @@ public final class TownApplication extends Application {
 
         StaffSignIn.fromSettings(values).install(application);
         application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
-        application.keep(Household.KIND);
-        application.keep(Business.KIND);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
         boolean isTrial = values.text("sign-in.provider").equals("made-up");
         application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town, isTrial));
         QrOperations.install(application, Town.OFFICERS.or(town.holders()), town.shops());
+        installParts(town, application);
+    }
+
+    /** Registers the dossiers, orders and operations of all subjects. These need nothing of the node but the kit. */
+    static void installParts(Town town, Definition application) {
+        application.keep(Household.KIND);
+        application.keep(Business.KIND);
         PARTS.forEach(part -> part.accept(town, application));
     }
 

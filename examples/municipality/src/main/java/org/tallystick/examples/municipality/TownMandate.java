@@ -23,10 +23,10 @@ final class TownMandate {
     static final List<Option> OPTIONS = List.of(AUDITOR);
 
     /** Seven years after the end of the last right. */
-    private static final int RETENTION_DAYS = 9 * 366;
+    static final int RETENTION_DAYS = 9 * 366;
 
     /** Long enough for a weekend. */
-    private static final int CALL_OFF_HOURS = 72;
+    static final int CALL_OFF_HOURS = 72;
 
     private TownMandate() {}
 

@@ -1,0 +1,243 @@
+package org.tallystick.examples.municipality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Mandate;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.BenchLedger;
+import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.testkit.ContractBench;
+
+/**
+ * A new, empty town for one unit test, with two officers and an auditor. It begins on 1 March 2027, and its clock moves a second with
+ * each transaction. {@link BenchPeople} fills it. For one thread.
+ */
+public final class BenchTown {
+    private static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
+    private static final TownSettings SETTINGS = new TownSettings(
+            "Kerfstede",
+            "Marktplein 1, 9999 AA Kerfstede",
+            "tel. 14 0000",
+            "Postbus 1, 9999 ZZ Kerfstede",
+            "",
+            MadeUpTown.IBAN,
+            Optional.empty(),
+            URI.create("http://127.0.0.1/app/"));
+
+    private final BenchLedger ledger = new BenchLedger();
+    private final BenchKit kit = new BenchKit(ledger);
+    private final BenchService service = new BenchService(kit);
+    private final Town town;
+    private final AccountId preparer = account("first officer");
+    private final AccountId approver = account("second officer");
+    private BenchService auditorsService;
+
+    /** Founds it. */
+    public BenchTown() {
+        ContractBench bench = ledger.bench();
+        bench.advanceTo(START);
+        bench.timeZone(Town.ZONE);
+        ledger.decide(new Mandate(BenchKit.TOWN, kit.service(), bench.holders(BenchKit.TOWN))
+                .keepFor(TownMandate.RETENTION_DAYS)
+                .callOffWithin(TownMandate.CALL_OFF_HOURS)
+                .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
+                .calls());
+        appoint(BenchKit.TOWN, Town.OFFICER, preparer, approver);
+        town = new Town(kit, SETTINGS, Optional.of(bench.signer(account("pin key"))));
+        TownApplication.installParts(town, service);
+    }
+
+    private void appoint(String scope, String role, AccountId... persons) {
+        List<Call<?>> calls =
+                new ArrayList<>(List.of(guest(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, scope)));
+        for (AccountId person : persons) {
+            calls.add(guest(role, person, scope));
+            calls.add(new Enrol(scope, person, person.hash()));
+        }
+        ledger.decide(calls);
+    }
+
+    private static GrantToGuest guest(String role, AccountId account, String scope) {
+        return new GrantToGuest(new Holder(role, account, scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    private BenchService auditorsService() {
+        if (auditorsService == null) {
+            appoint(MadeUpTown.AUDITOR, Town.AUDITOR, account("auditor"));
+            BenchKit own = kit.auditedBy(MadeUpTown.AUDITOR);
+            auditorsService = new BenchService(own);
+            TownApplication.installParts(new Town(own, SETTINGS, Optional.empty()), auditorsService);
+        }
+        return auditorsService;
+    }
+
+    /** Asserts that something is refused, or reverts, for a reason. Returns the values of a refusal. */
+    public static Map<String, Object> assertRefused(String reason, ThrowingCallable attempt) {
+        Throwable thrown = catchThrowable(attempt);
+        if (thrown instanceof RevertedException reverted) {
+            assertThat(reverted.code()).isEqualTo(reason);
+            return Map.of();
+        }
+        assertThat(thrown)
+                .as("the refusal %s", reason)
+                .isInstanceOf(OperationRejectedException.class)
+                .hasMessage(reason);
+        return ((OperationRejectedException) thrown).values();
+    }
+
+    /** The same for an operation of the first officer. */
+    public Map<String, Object> refuses(String reason, Operation<?> operation) {
+        return assertRefused(reason, () -> officer(operation));
+    }
+
+    /** What the parts of the town's own node share. */
+    public Town town() {
+        return town;
+    }
+
+    /** The account of a name. */
+    public AccountId account(String name) {
+        return ledger.bench().account(name);
+    }
+
+    /** An operation of any caller. */
+    public <R> R call(AccountId caller, Operation<R> operation) {
+        return service.call(caller, operation);
+    }
+
+    /** An operation of the first officer, who also signs the order that it drafts. */
+    public <R> R officer(Operation<R> operation) {
+        return call(preparer, operation);
+    }
+
+    /** The same of the second officer. */
+    public <R> R colleague(Operation<R> operation) {
+        return call(approver, operation);
+    }
+
+    /** An operation at the auditor's node. */
+    public <R> R auditor(Operation<R> operation) {
+        return auditorsService().call(account("auditor"), operation);
+    }
+
+    /** The second officer approves an order. Returns the reasons of the steps that have failed. */
+    public List<String> tryToApprove(Draft order) {
+        return service.approve(approver, order);
+    }
+
+    /** The same for an order of which no step may fail. */
+    public Draft approve(Draft order) {
+        assertThat(tryToApprove(order)).as("the failed steps").isEmpty();
+        return order;
+    }
+
+    /** One officer prepares an order, and the other approves it. */
+    public Draft carryOut(Operation.Write<Draft> operation) {
+        return approve(officer(operation));
+    }
+
+    /** The second officer rejects an order. */
+    public void reject(Draft order) {
+        service.reject(approver, order);
+    }
+
+    /** An order as it stands now. */
+    public Content content(Draft order) {
+        return service.content(order);
+    }
+
+    /** What an officer reads with an order now. */
+    public List<Note> notes(Draft order) {
+        return service.notes(order);
+    }
+
+    /** The keys of those notes that are warnings. */
+    public List<String> warnings(Draft order) {
+        return notes(order).stream().filter(Note::isWarning).map(Note::key).toList();
+    }
+
+    /** What the auditor reads with an order now. */
+    public List<Note> auditorsNotes(Draft order) {
+        return auditorsService().notes(order);
+    }
+
+    /** Asks a contract. */
+    public <R> R query(Query<R> query) {
+        return ledger.query(query);
+    }
+
+    /** A transaction of an admitted account, such as a shop. */
+    public <R> R send(AccountId sender, Call<R> call) {
+        return ledger.send(sender, call);
+    }
+
+    /** A statement of an account. */
+    public <S extends Statement> Signed<S> sign(AccountId signer, S statement) {
+        return ledger.bench().sign(signer, statement);
+    }
+
+    /** A number that no statement has had. */
+    public long nextNumber() {
+        return ledger.nextNumber();
+    }
+
+    /** The height of the last block. */
+    public long height() {
+        return ledger.bench().nextHeight() - 1;
+    }
+
+    /** The time of the next transaction. */
+    public Instant now() {
+        return kit.now();
+    }
+
+    /** The town's day. */
+    public LocalDate today() {
+        return town.today();
+    }
+
+    /** Moves the clock on, and nothing else. */
+    public void advance(Duration by) {
+        ledger.bench().advance(by);
+    }
+
+    /** Makes the calls that are due, as the node's keeper does. Their events reach no list. */
+    public void runDue() {
+        BenchLedger.unchecked(ledger.bench()::runDue);
+    }
+
+    /** Runs each repeated task of the service once. */
+    public void runTasks() {
+        service.runTasks();
+    }
+}

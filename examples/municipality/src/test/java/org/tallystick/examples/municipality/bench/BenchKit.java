@@ -1,0 +1,153 @@
+package org.tallystick.examples.municipality.bench;
+
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Lists;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.access.AccessContract.RequireRole;
+import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.ContractBench;
+
+/** The kit of the town's node, or of its auditor's, on a bench. */
+public final class BenchKit implements Kit {
+    /** The town's organisation. */
+    public static final String TOWN = ContractBench.ORGANISATION;
+
+    /** The name of the service's account on the bench. */
+    public static final String SERVICE = "service";
+
+    private final BenchLedger chain;
+    private final String organisation;
+    private final BenchOrders orders;
+
+    /** The town's own. */
+    public BenchKit(BenchLedger chain) {
+        this(TOWN, new BenchOrders(chain, new BenchDossiers(chain, new ArrayList<>(), true), new LinkedHashMap<>()));
+    }
+
+    private BenchKit(String organisation, BenchOrders orders) {
+        this.chain = orders.ledger();
+        this.organisation = organisation;
+        this.orders = orders;
+    }
+
+    /** That of another organisation, which reads the town's orders and listed dossiers. */
+    public BenchKit auditedBy(String auditor) {
+        BenchDossiers listed = new BenchDossiers(chain, dossiers().filed(), false);
+        return new BenchKit(auditor, new BenchOrders(chain, listed, orders.steps()));
+    }
+
+    BenchLedger chain() {
+        return chain;
+    }
+
+    @Override
+    public String organisation() {
+        return organisation;
+    }
+
+    @Override
+    public String responsible() {
+        return TOWN;
+    }
+
+    @Override
+    public AccountId service() {
+        return chain.bench().account(SERVICE);
+    }
+
+    @Override
+    public URI address() {
+        return URI.create("http://127.0.0.1");
+    }
+
+    /** It has only the chain's id and the codecs. */
+    @Override
+    public Ledger ledger() {
+        LedgerState state = only(LedgerState.class, Map.of("codec", given -> BenchLedger.codecOf((Class<?>) given[0])));
+        return only(Ledger.class, Map.of("chainId", none -> ContractBench.CHAIN, "state", none -> state));
+    }
+
+    private static <T> T only(Class<T> type, Map<String, Function<Object[], Object>> methods) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, given) -> {
+            if (!methods.containsKey(method.getName())) {
+                throw new UnsupportedOperationException(method.getName() + " needs a node");
+            }
+            return methods.get(method.getName()).apply(given);
+        }));
+    }
+
+    @Override
+    public <R> R query(Query<R> query) {
+        return chain.query(query);
+    }
+
+    @Override
+    public Instant now() {
+        return chain.bench().now();
+    }
+
+    @Override
+    public boolean hasRole(AccountId account, String role) {
+        try {
+            chain.bench().query(new RequireRole(account, role, organisation, Amount.ZERO, now()));
+            return true;
+        } catch (ContractRevert missing) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Hash> personOf(AccountId key) {
+        return query(new PersonOf(organisation, key));
+    }
+
+    @Override
+    public boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call) {
+        return chain.bench().sign(signed.signer(), signed.statement()).equals(signed);
+    }
+
+    @Override
+    public Hash secret(String use) {
+        return Sha256.hash(Bytes.utf8("secret for " + use));
+    }
+
+    @Override
+    public BenchDossiers dossiers() {
+        return orders.dossiers();
+    }
+
+    @Override
+    public Dossiers dossiersOf(String other) {
+        return other.equals(TOWN) ? dossiers() : new BenchDossiers(chain, List.of(), false);
+    }
+
+    @Override
+    public BenchOrders orders() {
+        return orders;
+    }
+
+    @Override
+    public Lists lists() {
+        return new BenchLists(chain);
+    }
+}

@@ -1,0 +1,154 @@
+package org.tallystick.examples.municipality.bench;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.api.Projection.Row;
+import org.tallystick.api.RevertedException;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.examples.municipality.TownApplication;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Receipt;
+import org.tallystick.projection.BenchTables;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.testkit.ContractBench;
+
+/** The town's contracts on a {@link ContractBench}, with the events that its lists need. Reverts are thrown as a node throws them. */
+public final class BenchLedger implements BenchTables.Origin {
+    private static final List<Contract<?>> OWN = new TownApplication().contracts();
+    private static final List<ContractCodec> CODECS = Stream.<Contract<?>>concat(
+                    OWN.stream(), Stream.of(new ApprovalsContract(), new AttachmentsContract(), new MembersContract()))
+            .map(contract -> contract.asRecords().orElseThrow().codec())
+            .toList();
+
+    private final ContractBench bench = new ContractBench(
+            Stream.concat(OWN.stream(), Stream.of(new MembersContract())).toArray(Contract<?>[]::new));
+    private final List<LoggedEvent> events = new ArrayList<>();
+    private long numbers;
+
+    /** Something that a contract may revert. */
+    public interface Attempt<R> {
+        /** Its answer. */
+        R run() throws ContractRevert;
+    }
+
+    private record LoggedEvent(String contract, String name, Row row) {}
+
+    /** The answer, or a {@link RevertedException}. */
+    public static <R> R unchecked(Attempt<R> attempt) {
+        try {
+            return attempt.run();
+        } catch (ContractRevert e) {
+            throw new RevertedException(e.code(), e.getMessage());
+        }
+    }
+
+    static ContractCodec codecOf(Class<?> type) {
+        return CODECS.stream()
+                .filter(codec -> codec.types().contains(type))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no contract has " + type));
+    }
+
+    /** For accounts, signatures and time. */
+    public ContractBench bench() {
+        return bench;
+    }
+
+    /** A number that no statement has had. */
+    public long nextNumber() {
+        return ++numbers;
+    }
+
+    /** The answer to a query. */
+    public <R> R query(Query<R> query) {
+        return unchecked(() -> bench.query(query));
+    }
+
+    /** Makes a call in a block of its own. */
+    public <R> R send(AccountId sender, Call<R> call) {
+        return logged(sender, () -> bench.call(sender, call));
+    }
+
+    BatchContract.Answers sendAll(AccountId sender, List<? extends Call<?>> calls) {
+        return logged(sender, () -> bench.callAll(sender, calls.toArray(Call<?>[]::new)));
+    }
+
+    /** Has the governors make some calls. */
+    public void decide(List<Call<?>> calls) {
+        unchecked(() -> {
+            bench.decide(calls.toArray(Call<?>[]::new));
+            return null;
+        });
+    }
+
+    private <R> R logged(AccountId sender, Attempt<R> transaction) {
+        Instant time = bench.now();
+        R answer = unchecked(transaction);
+        Receipt receipt = bench.receipt();
+        for (ContractEvent event : receipt.events()) {
+            Bytes key = Bytes.wrap(
+                    ByteBuffer.allocate(Long.BYTES).putLong(events.size()).array());
+            Row row = new Row(
+                    key,
+                    event.data(),
+                    receipt.height(),
+                    Optional.of(receipt.transactionId()),
+                    Optional.of(time),
+                    Optional.of(sender));
+            events.add(new LoggedEvent(event.contract().name(), event.name(), row));
+        }
+        return answer;
+    }
+
+    @Override
+    public SchemaDecoder schemaOf(String contract) {
+        return CODECS.stream()
+                .filter(codec -> codec.id().name().equals(contract))
+                .map(codec -> new SchemaDecoder(codec.schema()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The bench does not know when an entry changed, so all have the height 0. */
+    @Override
+    public List<Row> entries(String contract, String table) throws MalformedException {
+        SchemaDecoder schema = schemaOf(contract);
+        List<Row> rows = new ArrayList<>();
+        for (Map.Entry<Bytes, Bytes> stored :
+                bench.state(new ContractId(contract)).entrySet()) {
+            if (schema.entry(stored.getKey(), Optional.empty())
+                    .filter(entry -> entry.table().name().equals(table))
+                    .isPresent()) {
+                rows.add(new Row(
+                        stored.getKey(), stored.getValue(), 0, Optional.empty(), Optional.empty(), Optional.empty()));
+            }
+        }
+        return rows;
+    }
+
+    @Override
+    public List<Row> events(String contract, String name) {
+        return events.stream()
+                .filter(event ->
+                        event.contract().equals(contract) && event.name().equals(name))
+                .map(LoggedEvent::row)
+                .toList();
+    }
+}
