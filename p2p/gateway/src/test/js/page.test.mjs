@@ -10,6 +10,7 @@ Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
+const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
@@ -108,4 +109,13 @@ test('durations and decimals are shown with nothing rounded away', () => {
     decimalNumber({ type: 'decimal' }, '12345678901234567890.000000000000000001'),
     '12,345,678,901,234,567,890.000000000000000001',
   );
+});
+
+test('the proof of a failed step does not look like a success', () => {
+  const endedWith = (name) => ({ status: 'SUCCEEDED', events: [{ contract: 'approvals', name }] });
+
+  assert.equal(hadNoEffect(endedWith('StepFailed')), true);
+  assert.equal(hadNoEffect(endedWith('StepDone')), false);
+  assert.equal(hadNoEffect({ status: 'REVERTED', events: [] }), true);
+  assert.equal(hadNoEffect({}), false); // the proof of a row
 });

@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.tallystick.crypto.Signer;
 import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.signers.DeviceSigner;
 
 /** An application with its settings, all of which it has declared. Safe for use by several threads. */
 final class LoadedApplication implements NodeApplication.Values {
@@ -23,12 +25,14 @@ final class LoadedApplication implements NodeApplication.Values {
     private final NodeSettings settings;
     private final Map<String, Option> optionsByVariable = new LinkedHashMap<>();
     private final Map<String, String> givenByVariable = new TreeMap<>();
+    private final boolean makesMissingKeys;
     private final Map<String, Signer> signers = new ConcurrentHashMap<>(); // a key file is slow to open
 
     /** Takes values by their names after the prefix, written as in a file or as in the environment. */
     LoadedApplication(NodeApplication application, NodeSettings settings, Map<String, String> given) {
         this.application = application;
         this.settings = settings;
+        this.makesMissingKeys = settings.flag(Setting.DEVELOPMENT) || !settings.hasHadStore();
         application.options().forEach(this::declare);
         for (String signer : application.signers()) {
             declare(new Option(keyOf(signer), signer + ".p12", "The file or device with the key " + signer));
@@ -133,9 +137,17 @@ final class LoadedApplication implements NodeApplication.Values {
     @Override
     public Signer signer(String name) {
         String key = keyOf(name);
-        return signers.computeIfAbsent(
-                name,
-                absent -> read(
-                        key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY)));
+        return signers.computeIfAbsent(name, absent -> read(key, place -> open(key, place)));
+    }
+
+    /** An application derives secrets from its keys, so a new key in place of an absent one would change those unseen. */
+    private Signer open(String key, String place) {
+        if (!makesMissingKeys && !DeviceSigner.isAddress(place) && !Files.exists(path(key))) {
+            throw wrong(
+                    key,
+                    "there is no " + path(key) + "; put it back, or if this node never had that key, make it with"
+                            + " tallystick keys --new FILE");
+        }
+        return settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY);
     }
 }

@@ -69,6 +69,8 @@ public final class NodeSettings implements AutoCloseable {
     public static final String DEVELOPMENT_NETWORK = "development";
 
     private static final String DEVELOPER = "developer";
+    private static final String STORE = "store";
+    private static final String STORE_WITNESS = "store.witness";
 
     /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
@@ -282,8 +284,8 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
-        return RocksDbStorage.at(file("store"))
-                .witnessedBy(file("store.witness"), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
+        return RocksDbStorage.at(file(STORE))
+                .witnessedBy(file(STORE_WITNESS), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
     }
 
     /** Makes the directory, a random passphrase and the key files of node, account and application, as far as they are missing. */
@@ -449,6 +451,11 @@ public final class NodeSettings implements AutoCloseable {
             return Retention.ALL_BLOCKS;
         }
         return Retention.ofBlocks(Long.parseLong(blocksToKeep)).withoutHistoricalState();
+    }
+
+    /** Whether the node has run before, even if its store is absent now. */
+    boolean hasHadStore() {
+        return Files.exists(file(STORE)) || Files.exists(file(STORE_WITNESS));
     }
 
     /** A store counts too: if only its genesis file is missing, a new genesis would not fit it. */

@@ -3,6 +3,8 @@ package org.tallystick.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -68,5 +70,18 @@ class LoadedApplicationTest {
         assertThatThrownBy(settings("baker", Map.of())::application)
                 .hasMessageContaining("no application baker, only [stationer]");
         assertThatThrownBy(settings("", Map.of("ovens", "2"))::application).hasMessageContaining("it is empty");
+    }
+
+    @Test
+    void aNodeThatHasRunMakesNoNewKeyInPlaceOfAMissingOne() throws IOException {
+        Files.createDirectory(directory.resolve("store"));
+        Map<Setting, String> given = Map.of(Setting.DIRECTORY, directory.toString(), Setting.APPLICATION, "stationer");
+
+        try (NodeSettings settings = new NodeSettings("", given)) {
+            assertThatThrownBy(() -> settings.addServices(Ledger.builder(), Optional.empty()))
+                    .isInstanceOf(SettingException.class)
+                    .hasMessageContainingAll("application.service-key", "service.p12", "put it back", "keys --new");
+        }
+        assertThat(directory.resolve("service.p12")).doesNotExist();
     }
 }

@@ -121,7 +121,7 @@ final class CheckProofCommand {
 
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
         if (nextCheckpointFile != null) {
-            Files.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+            WholeFile.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
         }
         ProofSchemas schemas = new ProofSchemas(genesis);
         Optional<String> warning = addSchemasBeside(client, schemas);

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -27,6 +26,7 @@ import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands with which people check, review and accept the code of contracts. */
@@ -125,6 +125,10 @@ final class CodeCommands {
         @Parameters(paramLabel = "HASH", description = "Of the code, or the id of the recovery.")
         private String id;
 
+        /** Never guessed from the hash: a liar could pass the id of a recovery off as that of code, or the reverse. */
+        @Option(names = "--recovery", description = "It is the id of a recovery.")
+        private boolean isRecovery;
+
         @Override
         public Reply run(RunningNode node) {
             if (!id.matches(HASH)) {
@@ -132,14 +136,18 @@ final class CodeCommands {
             }
             Hash accepted = Hash.fromHex(id);
             LedgerGovernance governance = node.ledger().governance();
-            Optional<ContractCode> code = governance.code(accepted).join();
-            if (code.isPresent()) {
-                governance.acceptCode(accepted).join();
-                String text = "Accepted. This node may run " + line(code.get()) + ", also after a restart.";
-                return new Reply(Exit.OK, text, json(code.get())).with("id", accepted);
+            if (isRecovery) {
+                governance.acceptRecovery(accepted);
+                return Reply.ok(afterRecoveryWasAccepted(node)).with("id", accepted);
             }
-            governance.acceptRecovery(accepted);
-            return Reply.ok(afterRecoveryWasAccepted(node)).with("id", accepted);
+            ContractCode code = governance
+                    .code(accepted)
+                    .join()
+                    .orElseThrow(() -> Exit.USAGE.because("nothing was accepted, as this node's ledger has no code "
+                            + accepted + "; the id of a recovery needs --recovery"));
+            governance.acceptCode(accepted).join();
+            String text = "Accepted. This node may run " + line(code) + ", also after a restart.";
+            return new Reply(Exit.OK, text, json(code)).with("id", accepted);
         }
 
         private static String afterRecoveryWasAccepted(RunningNode node) {
@@ -148,8 +156,7 @@ final class CodeCommands {
                 return "Accepted. But a peer offers another one, which this node does not follow: "
                         + pending.recovery().describe() + ".";
             }
-            return "Accepted as a recovery: the node follows as soon as a peer offers it.\n"
-                    + "No code was accepted, as this node's ledger has none with this hash.";
+            return "Accepted. The node follows the recovery as soon as a peer offers it.";
         }
     }
 }

@@ -284,7 +284,8 @@ final class FoundingCommands {
                     || !settings.text(Setting.VALIDATOR_KEY).isEmpty()) {
                 keys.put("voting", settings.validator("any").key());
             }
-            settings.application().ifPresent(application -> {
+            // With --new, a key of the application may still be missing.
+            settings.application().filter(unused -> made == null).ifPresent(application -> {
                 NodeApplication.Values values = settings.applicationValues().orElseThrow();
                 for (String signer : application.signers()) {
                     keys.put(

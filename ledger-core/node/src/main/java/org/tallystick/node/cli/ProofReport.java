@@ -168,7 +168,7 @@ final class ProofReport {
     }
 
     private void receipt(Receipt receipt) {
-        String ending = hasFailedStep(receipt)
+        String ending = ProofVerdict.hasFailedStep(receipt)
                 ? "recorded that its step has failed; none of its calls had an effect"
                 : outcome(receipt.outcome());
         lines.add("- Transaction " + receipt.transactionId() + " " + ending + ".");
@@ -178,12 +178,6 @@ final class ProofReport {
                     .orElse(RecordValue.show(event.name()) + " " + event.data().toHex());
             lines.add("    event of " + event.contract() + ": " + content);
         });
-    }
-
-    private static boolean hasFailedStep(Receipt receipt) {
-        return receipt.events().stream()
-                .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)
-                        && event.name().equals(ApprovalsContract.StepFailed.class.getSimpleName()));
     }
 
     private void held(Claim.Held held) {

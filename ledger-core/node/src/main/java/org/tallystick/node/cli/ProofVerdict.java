@@ -3,7 +3,9 @@ package org.tallystick.node.cli;
 import java.util.HashSet;
 import java.util.Set;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.VerificationResult;
@@ -37,7 +39,7 @@ enum ProofVerdict {
             if (claim instanceof Claim.Included included) {
                 calls.add(TransactionCodec.id(included.transaction().body()));
             } else if (claim instanceof Claim.Ended ended) {
-                if (!ended.receipt().succeeded()) {
+                if (!ended.receipt().succeeded() || hasFailedStep(ended.receipt())) {
                     return NO_EFFECT;
                 }
                 succeeded.add(ended.receipt().transactionId());
@@ -52,5 +54,12 @@ enum ProofVerdict {
         return ErasureReceipts.in(verified)
                 .map(receipt -> receipt.isComplete() ? ERASED : NOT_ERASED)
                 .orElse(NO_RECEIPT);
+    }
+
+    /** The transaction of an order's step succeeds also when the step reverts. */
+    static boolean hasFailedStep(Receipt receipt) {
+        return receipt.events().stream()
+                .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)
+                        && event.name().equals(ApprovalsContract.StepFailed.class.getSimpleName()));
     }
 }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Let a ledger go on whose quorum is gone for good.",
             "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it.",
-            "The operator of every other node then runs accept with the id that this prints."
+            "The operator of every other node then runs accept --recovery with the id that this prints."
         })
 final class RecoverCommand implements Remote {
     @CommandLine.Mixin
@@ -177,8 +177,8 @@ final class RecoverCommand implements Remote {
         if (result instanceof RecoveryResult.Rejected why) {
             throw Exit.REJECTED.because(why.reason());
         }
-        String text =
-                "The ledger goes on after block " + head.height() + ". At every other node: tallystick accept " + id;
+        String text = "The ledger goes on after block " + head.height()
+                + ". At every other node: tallystick accept --recovery " + id;
         return Reply.ok(text).with("id", id).with("missing", 0);
     }
 

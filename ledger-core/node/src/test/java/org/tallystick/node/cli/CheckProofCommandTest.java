@@ -7,8 +7,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,9 +20,26 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Approve;
+import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
+import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.cluster.LocalCluster;
@@ -47,8 +67,8 @@ class CheckProofCommandTest {
         cluster = LocalCluster.in(directory)
                 .network("guests\u001b[8m\n")
                 .validators(1)
-                .governors()
                 .contract(new Notebook())
+                .builtInContracts(AccessContract.ID, ApprovalsContract.ID)
                 .found();
         ledger = cluster.start(0);
         AccountClient guest = ledger.account(cluster.accountKey("guest"));
@@ -174,5 +194,59 @@ class CheckProofCommandTest {
         verify(succeeded, 0, "SUCCEEDED");
         assertThat(verify(ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow(), 0, "facts above"))
                 .contains("text=\"\\u001b[2J");
+    }
+
+    @Test
+    void aStepThatHasFailedIsNoSuccessThoughItsTransactionIs() throws IOException {
+        Step write = Step.of(List.of(new Notebook.WritePage(2, "paid")), ledger.state()::codec);
+        List<Proof> runs = runAndProve(List.of(write, write)); // a page is written once
+
+        verify(runs.get(0), 0, "SUCCEEDED");
+        verify(runs.get(1), 4, "did NOT succeed");
+    }
+
+    /** Has two officers sign an order, and proves the transaction of each step. */
+    private static List<Proof> runAndProve(List<Step> steps) {
+        Office office = new Office("officer", "town");
+        PrivateKey anna = officer("anna", office);
+        PrivateKey bram = officer("bram", office);
+        AccountClient relay = ledger.account(anna);
+        ContractCodec codec = ledger.state().codec(Prepare.class);
+        Hash hash = ApprovalsContract.hashOf(steps);
+        Instant end = ledger.head().timestamp().plus(Duration.ofHours(1));
+        PrepareOrder order = new PrepareOrder(office, "write", hash, steps.size(), end, 0, end, Optional.empty());
+        Hash id = relay.call(new Prepare(codec.sign(ledger.chainId(), order, relay.id(), anna)))
+                .join()
+                .resultOrThrow();
+        ApproveOrder approval = new ApproveOrder(office, id, hash, 0, end, Optional.empty());
+        relay.call(new Approve(codec.sign(ledger.chainId(), approval, AccountCodec.idOf(bram.publicKey()), bram)))
+                .join()
+                .resultOrThrow();
+        return relay.callInOrder(ApprovalsContract.runsOf(id, steps)).join().stream()
+                .map(result -> ProofRequest.transaction(result.receiptOrThrow().transactionId()))
+                .map(request -> ledger.prove(request).join().resultOrThrow())
+                .toList();
+    }
+
+    private static PrivateKey officer(String name, Office office) {
+        PrivateKey key = cluster.accountKey(name);
+        AccountId account = AccountCodec.idOf(key.publicKey());
+        Holder registrar = new Holder(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, office.scope());
+        cluster.decide(
+                new GrantToGuest(registrar, Terms.UNLIMITED),
+                new GrantToGuest(new Holder(office.role(), account, office.scope()), Terms.UNLIMITED),
+                new Enrol(office.scope(), account, account.hash()));
+        return key;
+    }
+
+    @Test
+    void aSavedCheckpointNeverOverwritesTheOldOneInPlace() throws IOException {
+        Path next = Files.writeString(directory.resolve("next"), "old");
+        Path oldContent = Files.createLink(directory.resolve("old-content"), next);
+
+        verify(succeeded, 0, "SUCCEEDED", "--save-checkpoint", next.toString());
+
+        assertThat(oldContent).as("what a full disk or a signal would leave").hasContent("old");
+        verify(succeeded, 0, "SUCCEEDED", "--checkpoint", next.toString());
     }
 }

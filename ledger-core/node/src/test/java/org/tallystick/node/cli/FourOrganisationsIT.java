@@ -73,7 +73,7 @@ class FourOrganisationsIT extends Terminal {
                 .strip();
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
         until("a", "status", "A peer offers the recovery " + recovery);
-        ok("a", "accept " + recovery);
+        ok("a", "accept --recovery " + recovery);
         until("a", "status", "Calls become final");
         add("a", 40);
         assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");

@@ -213,7 +213,9 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ok("a", "export-jar fee fee.jar")).contains("these settings: Settings[percent=3]");
         fails("export-jar counter review.jar", Exit.USAGE, "exists already");
         fails("export-jar token token.jar", Exit.USAGE, "[counter, fee]");
-        assertThat(ok("a", "accept " + "0".repeat(64))).contains("No code was accepted");
+        fails("accept " + "0".repeat(64), Exit.USAGE, "nothing was accepted"); // it could be the id of a recovery
+        assertThat(ok("a", "accept --recovery " + hash)).contains("as soon as a peer offers");
+        assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
         assertThat(ok("a", "accept " + hash)).contains("may run counter 2");
         until("a", "status", "In force:   counter 2");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("30");

@@ -221,8 +221,8 @@ public final class MadeUpTown implements AutoCloseable {
                 gateways.put(organisation, URI.create("http://" + node.text(Setting.GATEWAY_LISTEN)));
             }
             boolean isFoundation = organisation.equals(FOUNDATION);
+            makeMissingKeys(node, home(organisation));
             if (processes && !isFoundation) {
-                makeMissingKeys(node, home(organisation));
                 cluster.spawn(index, MadeUpNode.command(home(organisation)));
             } else {
                 List<Contract<?>> typed = isFoundation ? new TownApplication().contracts() : List.of();
@@ -233,7 +233,7 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** This JVM needs them too, and must not make them at the same time as the node's own process. */
+    /** A node makes keys only before its first start, and must not do so at the same time as this JVM, which needs them too. */
     private static void makeMissingKeys(NodeSettings node, Path home) {
         node.application().stream()
                 .flatMap(application -> application.signers().stream())

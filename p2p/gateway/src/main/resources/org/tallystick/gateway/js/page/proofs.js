@@ -1,5 +1,6 @@
 // Lets the reader check a proof in the browser, and shows what it proves.
 import { LedgerError } from '../../tallystick.js';
+import { stepEvent } from '../client/orders.js';
 import { actionButton, download, output, recoverySentence } from './actions.js';
 import { card, el, link, note, quotedNames } from './elements.js';
 import { number, time } from './formats.js';
@@ -7,6 +8,7 @@ import { session } from './session.js';
 import { phrase, t } from './texts.js';
 
 /** @import { Proof } from '../../tallystick.js' */
+/** @import { ContractRecord } from '../client/values.js' */
 /** @import { Child } from './elements.js' */
 
 /**
@@ -29,12 +31,20 @@ function trustSentence() {
 }
 
 /**
+ * Whether a transaction has had no effect. That of an order's step succeeds also when the step reverts.
+ * @param {{status?: string, events?: readonly ContractRecord[]}} transaction
+ */
+export function hadNoEffect({ status = 'SUCCEEDED', events = [] }) {
+  return status !== 'SUCCEEDED' || stepEvent('StepFailed', events) !== undefined;
+}
+
+/**
  * What a proof shows, from the proof alone. The proof of a call without effect does not look like a success.
- * @param {Proof & {status?: string}} proof
+ * @param {Proof & Parameters<typeof hadNoEffect>[0]} proof
  * @param {Child[]} claim what the block holds
  */
 export function provenNote(proof, ...claim) {
-  const hasFailed = proof.status !== undefined && proof.status !== 'SUCCEEDED';
+  const hasFailed = hadNoEffect(proof);
   return note(
     hasFailed ? 'warn' : 'good',
     el('strong', t(hasFailed ? 'proof.checkedFailure' : 'proof.checked')),

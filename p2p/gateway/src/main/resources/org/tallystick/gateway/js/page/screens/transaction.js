@@ -38,8 +38,9 @@ function answerOf({ call, result }) {
 /** @param {FinalTransaction} transaction */
 function outcomeCard({ id, status, receipt }) {
   const { contract } = receipt.call;
+  const outcome = stepEvent('StepFailed', receipt.events) ? 'REVERTED' : status;
   const known = facts(
-    [t('transaction.outcome'), statusBadge(status === 'SUCCEEDED' ? 'good' : 'bad', status)],
+    [t('transaction.outcome'), statusBadge(outcome === 'SUCCEEDED' ? 'good' : 'bad', outcome)],
     [t('common.time'), time(receipt.time)],
     [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
     [t('common.contract'), link(`contracts/${contract}`, contract)],
