@@ -67,9 +67,14 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     /**
      * The bank's refusal of a transfer, or of the whole file if the reference is empty.
      *
-     * @param reason a code such as AC01 (wrong account); may be empty
+     * @param reason a code such as AC01 (wrong account); may be empty. Of several, one that means a duplicate
      */
-    public record Rejected(String fileId, String reference, String reason) {}
+    public record Rejected(String fileId, String reference, String reason) {
+        /** Whether a reason says that the bank has the file or transfer already, which must then not be paid again. */
+        public static boolean meansDuplicate(String reason) {
+            return reason.matches("AM05|DU0\\d|DUPL|RF01");
+        }
+    }
 
     /** Checks the bounds, and copies the list. */
     public PaymentFile {

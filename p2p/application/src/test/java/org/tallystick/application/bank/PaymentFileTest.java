@@ -87,8 +87,35 @@ class PaymentFileTest {
         assertThat(PaymentFile.readRejections(report.getBytes(UTF_8)))
                 .containsExactly(new Rejected("F", "A-1", "AC01"));
         assertThat(PaymentFile.readRejections(report.replace("PART", "RJCT").getBytes(UTF_8)))
-                .contains(new Rejected("F", "", ""));
+                .contains(new Rejected("F", "", "AC01"));
         assertRefused(PaymentFile::readRejections, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',AM05,''", "'','',DU04", "FF01 DU01,'',''", "NARR,RF01,AC01", "AM05,'',NARR"})
+    void theRefusalOfASecondCopyIsKnownAtWhateverLevelTheBankSaysSo(String ofFile, String ofBatch, String ofTransfer)
+            throws Exception {
+        String report = """
+                <Document><CstmrPmtStsRpt><OrgnlGrpInfAndSts><OrgnlMsgId>F</OrgnlMsgId><GrpSts>RJCT</GrpSts>%s
+                </OrgnlGrpInfAndSts><OrgnlPmtInfAndSts><PmtInfSts>RJCT</PmtInfSts>%s<TxInfAndSts>
+                <OrgnlEndToEndId>A-1</OrgnlEndToEndId><TxSts>RJCT</TxSts>%s</TxInfAndSts>
+                </OrgnlPmtInfAndSts></CstmrPmtStsRpt></Document>""".formatted(reasons(ofFile), reasons(ofBatch), reasons(ofTransfer));
+        assertThat(PaymentFile.readRejections(report.getBytes(UTF_8)))
+                .hasSize(2)
+                .allMatch(rejected -> rejected.reason().matches("AM05|DU0.|RF01"));
+    }
+
+    @Test
+    void aRejectedBatchIsFoundInAMessageThatThePortalHasRenamed() throws Exception {
+        String report = """
+                <Document><CstmrPmtStsRpt><OrgnlGrpInfAndSts><OrgnlMsgId>PORTAL-7</OrgnlMsgId></OrgnlGrpInfAndSts>
+                <OrgnlPmtInfAndSts><OrgnlPmtInfId>F</OrgnlPmtInfId><PmtInfSts>RJCT</PmtInfSts>%s
+                </OrgnlPmtInfAndSts></CstmrPmtStsRpt></Document>""".formatted(reasons("AM04"));
+        assertThat(PaymentFile.readRejections(report.getBytes(UTF_8))).contains(new Rejected("F", "", "AM04"));
+    }
+
+    private static String reasons(String codes) {
+        return codes.replaceAll("\\w+", "<StsRsnInf><Rsn><Cd>$0</Cd></Rsn></StsRsnInf>");
     }
 
     private static PaymentFile file(String bic, List<Credit> credits) {

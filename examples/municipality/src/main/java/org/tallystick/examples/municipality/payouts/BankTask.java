@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.payouts;
 
+import org.tallystick.application.bank.PaymentFile.Rejected;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Index;
@@ -53,7 +54,7 @@ public record BankTask(
 
     /** Whether the bank has refused a second copy. That says that it has the first, and so is no reason to pay again. */
     boolean isDuplicate() {
-        return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && code.matches("AM05|DU0\\d|DUPL");
+        return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && Rejected.meansDuplicate(code);
     }
 
     /** What the file asks to be booked, if it is plain. */

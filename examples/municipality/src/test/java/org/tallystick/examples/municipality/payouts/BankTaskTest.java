@@ -21,6 +21,7 @@ class BankTaskTest {
         assertThat(task(BankTask.FILE_REJECTED, "AM04").asksFor()).contains(Settlement.REJECTED);
         assertThat(task(BankTask.FILE_REJECTED, "DU01").asksFor()).isEmpty();
         assertThat(task(BankTask.REJECTED, "AM05").asksFor()).isEmpty();
+        assertThat(task(BankTask.REJECTED, "RF01").asksFor()).isEmpty();
         assertThat(task("RETURNED", "AC04").asksFor()).contains(Settlement.RETURNED);
         assertThat(task("RETURNED_TWICE", "AC04").asksFor()).isEmpty();
     }

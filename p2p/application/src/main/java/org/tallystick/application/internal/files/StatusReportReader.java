@@ -1,5 +1,7 @@
 package org.tallystick.application.internal.files;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import org.tallystick.application.bank.PaymentFile.Rejected;
 /** Reads the rejections in payment status reports (pain.002). */
 public final class StatusReportReader {
     private static final String REJECTED = "RJCT";
+    private static final String CODE = "StsRsnInf/Rsn/Cd";
+    private static final String OWN_CODE = "StsRsnInf/Rsn/Prtry";
 
     private StatusReportReader() {}
 
@@ -30,31 +34,51 @@ public final class StatusReportReader {
         return List.copyOf(rejections);
     }
 
-    private static List<Rejected> rejections(XmlElement report) throws UnreadableFileException {
+    /** A batch counts under its own id too, since a bank's portal may give the message another. */
+    private static Set<Rejected> rejections(XmlElement report) throws UnreadableFileException {
         XmlElement group = report.required("OrgnlGrpInfAndSts");
         String fileId = group.required("OrgnlMsgId").text();
-        List<Rejected> rejections = new ArrayList<>();
+        Set<Rejected> rejections = new LinkedHashSet<>();
+        String ofFile = reason(report.textsAt(
+                "OrgnlGrpInfAndSts/" + CODE,
+                "OrgnlPmtInfAndSts/" + CODE,
+                "OrgnlPmtInfAndSts/TxInfAndSts/" + CODE,
+                "OrgnlGrpInfAndSts/" + OWN_CODE,
+                "OrgnlPmtInfAndSts/" + OWN_CODE,
+                "OrgnlPmtInfAndSts/TxInfAndSts/" + OWN_CODE));
         if (group.textAt("GrpSts").equals(REJECTED)) {
-            rejections.add(new Rejected(fileId, "", reason(group)));
+            rejections.add(new Rejected(fileId, "", ofFile));
         }
+        String ofGroup = reason(group.textsAt(CODE, OWN_CODE));
         for (XmlElement batch : report.all("OrgnlPmtInfAndSts")) {
             if (batch.textAt("PmtInfSts").equals(REJECTED)) {
-                rejections.add(new Rejected(fileId, "", reason(batch)));
+                rejections.add(new Rejected(fileId, "", ofFile));
+                batch.textsAt("OrgnlPmtInfId").forEach(id -> rejections.add(new Rejected(id, "", ofFile)));
             }
+            String ofBatch = reason(batch.textsAt(CODE, OWN_CODE));
             for (XmlElement transfer : batch.all("TxInfAndSts")) {
                 if (transfer.textAt("TxSts").equals(REJECTED)) {
                     String reference = transfer.textAt("OrgnlEndToEndId", "OrgnlInstrId");
                     if (reference.isEmpty()) {
                         throw transfer.missing("OrgnlEndToEndId");
                     }
-                    rejections.add(new Rejected(fileId, reference, reason(transfer)));
+                    String own = reason(transfer.textsAt(CODE, OWN_CODE));
+                    rejections.add(new Rejected(fileId, reference, reason(List.of(own, ofBatch, ofGroup))));
                 }
             }
         }
         return rejections;
     }
 
-    private static String reason(XmlElement status) {
-        return status.textAt("StsRsnInf/Rsn/Cd", "StsRsnInf/Rsn/Prtry");
+    /**
+     * Banks give their reasons at any level, and several at once. One that means a duplicate goes before all others:
+     * if it were missed, what the bank has taken would be paid again.
+     */
+    private static String reason(List<String> codes) {
+        return codes.stream()
+                .filter(Rejected::meansDuplicate)
+                .findFirst()
+                .or(() -> codes.stream().filter(code -> !code.isEmpty()).findFirst())
+                .orElse("");
     }
 }
