@@ -104,3 +104,11 @@ test('lists that cannot be renewed count for 45 minutes', async () => {
   world.now += 1;
   await assert.rejects(mostFor(SHOPPER), { reason: 'OfflineLimit' });
 });
+
+test('lists from before the clock was set back do not count, and are renewed', async () => {
+  const { world, scanner, mostFor } = await newTill();
+  world.now -= 60 * MINUTE;
+  await assert.rejects(mostFor(SHOPPER), { reason: 'OfflineLimit' });
+  await scanner.renewLists();
+  assert.equal(await mostFor(SHOPPER), 2_500);
+});

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.till;
 
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +33,7 @@ final class PhoneCheckout {
     /** The contract takes no exact pass that is valid for longer. */
     static final Duration LONGEST_PASS = Duration.ofMinutes(15);
 
-    private static final int MAX_CONTRACT_NAME = 64;
+    private static final String CONTRACT = "entitlement";
 
     private final String code;
     private final String digits;
@@ -98,11 +99,13 @@ final class PhoneCheckout {
         moveTo(Stage.AGREED);
     }
 
+    /** No field is left to the phone's choice: a pass that the till cannot even send must not reach it. */
     private static boolean answers(Signed<Pass> signed, TillQuestion asked) {
         Pass terms = signed.statement();
         return signed.signer().equals(asked.card())
                 && signed.signatures().size() == 1
-                && signed.contract().length() <= MAX_CONTRACT_NAME
+                && signed.contract().equals(CONTRACT)
+ && terms.product().equals(Product.ANY)
                 && terms.mode() == Mode.EXACT
                 && terms.number() == asked.number()
                 && terms.submitter().equals(Optional.of(asked.shop()))

@@ -47,7 +47,7 @@ export class OfflineScanner {
   async renewLists() {
     const { fetchLists, now } = this.#surroundings;
     const at = now();
-    const lists = at - this.#stored().at > RENEW_LISTS_AFTER && (await fetchLists().catch(() => undefined));
+    const lists = this.#age() > RENEW_LISTS_AFTER && (await fetchLists().catch(() => undefined));
     if (lists) {
       this.#storage.setItem(this.#place, JSON.stringify({ at, lists }));
     }
@@ -72,15 +72,20 @@ export class OfflineScanner {
    * @throws NotOnOfflineList, OfflineLimit, or SaleStillWaits if a sale with the same card has not been sent
    */
   async scan(card, pass, unbooked) {
-    const { verifyPass, now } = this.#surroundings;
+    const { verifyPass } = this.#surroundings;
     const scheme = this.schemeOf(card) ?? refuse('NotOnOfflineList');
     const atRisk = sum(unbooked.map((sale) => sale.cents));
     const offlineUnits = Math.floor(Math.min(MAX_OFFLINE_SALE_CENTS, MAX_OFFLINE_TOTAL_CENTS - atRisk) / scheme.price);
-    ensure(now() - this.#stored().at < DISTRUST_LISTS_AFTER && offlineUnits > 0, 'OfflineLimit');
+    ensure(this.#age() < DISTRUST_LISTS_AFTER && offlineUnits > 0, 'OfflineLimit');
     ensure(!unbooked.some((sale) => !sale.reason && sale.call.pass.signer === card), 'SaleStillWaits');
     const isGenuine = !pass || (pass.statement.amount.measure === scheme.measure && (await verifyPass(pass)));
     ensure(isGenuine, 'NotACodeForPaying');
     return { ...scheme, card, offlineUnits };
+  }
+
+  /** How old the lists are. A clock that was set back does not make them younger. */
+  #age() {
+    return Math.abs(this.#surroundings.now() - this.#stored().at);
   }
 
   /** @returns {{at: number, lists: CardList[]}} */

@@ -20,6 +20,9 @@
 /** The most sales that one call of `sendWaiting` starts to send. */
 const MAX_BATCH = 10;
 
+/** Refusals before any contract has run, which sending again does not mend. */
+const FINAL_REASONS = ['NOT_ADMITTED', 'MALFORMED'];
+
 /** The sales of one shop that the ledger has not booked. */
 export class Outbox {
   #storage;
@@ -130,6 +133,6 @@ function outcomeOfProblem(problem, { call }) {
   if (earlier && (!call.soldAt || Date.parse(earlier.at) === Date.parse(call.soldAt))) {
     return { status: 'booked', booking: earlier.booking };
   }
-  const isFinal = problem.revert || problem.reason === 'NOT_ADMITTED';
+  const isFinal = problem.revert || FINAL_REASONS.includes(problem.reason);
   return isFinal ? { status: 'refused', problem } : { status: 'unknown' };
 }
