@@ -1,5 +1,10 @@
 package org.tallystick.application.lists;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -14,10 +19,13 @@ import java.util.stream.IntStream;
 public final class CellValues {
     private static final int MAX_LENGTH = 60;
     private static final int MIN_YEAR = 1900;
-    private static final Pattern TIME = Pattern.compile("[ t]\\d{1,2}:\\d\\d(:\\d\\d(\\.\\d+)?)?( ?[ap]m)?$");
+    private static final Pattern TIME = Pattern.compile("[ t]\\d{1,2}:\\d\\d(:\\d\\d(\\.\\d+)?)?( ?[ap]m)?$|t00:00:00(\\.0+)?z$");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})[-/.](\\d\\d?)[-/.](\\d\\d?)");
     private static final Pattern DAY_FIRST =
             Pattern.compile("(\\d\\d?)[-/. ]+(\\d\\d?|[a-z]+)[-/. ]+'?(\\d{4}|\\d\\d)");
+    private static final Pattern NUMBERS_ONLY = Pattern.compile("(\\d\\d?)([-/.])(\\d\\d?)\\2\\d{2,4}\\b.*");
+    private static final Pattern LOST_LETTER = Pattern.compile("\uFFFD|\\p{L}\\?|\\?\\p{L}");
+    private static final int LAST_MONTH = 12;
     private static final List<String> MONTHS = List.of(
             "jan(uari|uary)?",
             "feb(r|ruari|ruary)?",
@@ -83,9 +91,37 @@ public final class CellValues {
                         listed.date().getYear() >= MIN_YEAR && !listed.date().isAfter(latest));
     }
 
+    /**
+     * The dates of a column that {@link #date} would probably misread. Where two or more dates with one separator can
+     * only have the month first, and fewer the day, these are the others whose day and month can be swapped.
+     */
+    public static Set<String> swappedDates(List<String> column) {
+        record Numbers(String cell, int first, int second) {}
+        Map<String, List<Numbers>> bySeparator = new HashMap<>();
+        for (String cell : column) {
+            Matcher date = NUMBERS_ONLY.matcher(bounded(cell));
+            if (date.matches()) {
+                bySeparator
+                        .computeIfAbsent(date.group(2), separator -> new ArrayList<>())
+                        .add(new Numbers(cell, Integer.parseInt(date.group(1)), Integer.parseInt(date.group(3))));
+            }
+        }
+        Set<String> swapped = new HashSet<>();
+        for (List<Numbers> dates : bySeparator.values()) {
+            long monthFirst = dates.stream().filter(date -> date.second() > LAST_MONTH).count();
+            long dayFirst = dates.stream().filter(date -> date.first() > LAST_MONTH).count();
+            if (monthFirst > Math.max(1, dayFirst)) {
+                dates.stream()
+                        .filter(date -> date.first() != date.second() && Math.max(date.first(), date.second()) <= LAST_MONTH)
+                        .forEach(date -> swapped.add(date.cell()));
+            }
+        }
+        return Set.copyOf(swapped);
+    }
+
     /** A Dutch citizen service number as nine digits, if it passes the eleven-test. One lost zero is put back. */
     public static Optional<String> bsn(String cell) {
-        String digits = bounded(cell).replaceAll("^'|[ .-]", "").replaceFirst("^\\d{8}$", "0$0");
+        String digits = bounded(cell).replaceFirst("^(\\d+)\\.0$", "$1").replaceAll("^'|[ .-]", "").replaceFirst("^\\d{8}$", "0$0");
         if (!digits.matches("(?!00)\\d{9}")) {
             return Optional.empty();
         }
@@ -123,7 +159,7 @@ public final class CellValues {
      * {@code 1.2E+8}, or letters that it could not encode. Ask this of names and numbers that are taken as text.
      */
     public static boolean isDamaged(String cell) {
-        return cell.contains("\uFFFD") || bounded(cell).matches("#+|#N/[AB]|#[\\p{Lu}/0.]+[!?]|\\d([.,]\\d+)?E\\+\\d+");
+        return LOST_LETTER.matcher(cell).find() || bounded(cell).matches("#+|#N/[AB]|#[\\p{Lu}/0.]+[!?]|\\d([.,]\\d+)?E\\+\\d+");
     }
 
     private static ListedDate date(String yearText, String monthText, String dayText, LocalDate latest) {

@@ -1,5 +1,6 @@
 package org.tallystick.application.lists;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
@@ -15,6 +16,8 @@ class CellValuesTest {
         "20150201,2015-02-01 NONE",
         "1-2-2015 00:00,2015-02-01 NONE",
         "2015-02-01T00:00:00,2015-02-01 NONE",
+        "2015-02-01T00:00:00.000Z,2015-02-01 NONE",
+        "2015-01-31T23:00:00.000Z,",
         "3 Maart 2015,2015-03-03 NONE",
         "1-feb-15,2015-02-01 CENTURY",
         "01-02-15,2015-02-01 CENTURY",
@@ -38,7 +41,7 @@ class CellValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9999.80.002,999980002", "12345672,012345672", "999980003,", "000000000,", "1.2E+8,"})
+    @CsvSource({"9999.80.002,999980002", "12345672,012345672", "12345672.0,012345672", "10000002.0,", "9999.80.002.0,", "999980003,", "000000000,", "1.2E+8,"})
     void readsCitizenServiceNumbers(String cell, String expected) {
         assertThat(CellValues.bsn(cell)).isEqualTo(Optional.ofNullable(expected));
     }
@@ -60,8 +63,18 @@ class CellValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"#REF!,true", "#N/A,true", "1.2E+8,true", "Zo\uFFFD,true", "#12,false", "Zoë,false"})
+    @CsvSource({"#REF!,true", "#N/A,true", "1.2E+8,true", "Zo\uFFFD,true", "G?owacki,true", "?ahin,true", "#12,false", "Zoë,false"})
     void recognisesDestroyedValues(String cell, boolean expected) {
         assertThat(CellValues.isDamaged(cell)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2/13/2015 7/30/16 2/3/2015 4/4/2015 1-2-2015 2015/2/3, 2/3/2015",
+        "2/13/2015 2/3/2015, ''",
+        "2/13/2015 7/30/2016 13/2/2015 30/7/2016 2/3/2015, ''"
+    })
+    void findsTheDatesThatAColumnShowsToBeSwapped(String column, String swapped) {
+        assertThat(String.join(" ", CellValues.swappedDates(List.of(column.split(" "))))).isEqualTo(swapped);
     }
 }

@@ -38,6 +38,44 @@ class ListSheetTest {
                 .endsWith(new Line(4, false, List.of("Zoë", "x; \"y\"", "007")));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "IBM850,Zoë", "IBM850,René Gül", "x-MacRoman,Zoë", "x-MacRoman,Renée Köse", "windows-1252,’s-Heer Miloš – Žarko"
+    })
+    void readsWhatExcelSavesForDosAndMacintosh(String encoding, String name) throws Exception {
+        byte[] csv = ("a;b\r" + name + ";1\r").getBytes(Charset.forName(encoding));
+        assertThat(ListSheet.read(csv).get(0).lines().get(1).cell(0)).isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "<c r='A1' s='1' t='d'><v>2015-02-01T00:00:00</v></c>|2015-02-01T00:00:00",
+                "<c r='A1' t='inlineStr'><is><t>Dijk 1_x000D_ t='d' a_x005F_x0041_</t></is></c>|Dijk 1 t='d' a_x0041_",
+                "<c r='A1' t='str'><f>C1</f><v></v></c>|''"
+            })
+    void readsCellsAsOtherProgramsWriteThem(String cell, String text) throws Exception {
+        byte[] file = workbook(false, "<row r='1'>" + cell + "<c r='B1'><v>1</v></c></row>");
+        assertThat(ListSheet.read(file).get(0).lines().get(0).cell(0)).isEqualTo(text);
+    }
+
+    @Test
+    void aMergedCellAlsoServesARowThatEndsBeforeIt() throws Exception {
+        String rows = """
+                <row r="2"><c r="B2"><v>1</v></c><c r="H2"><v>7</v></c></row>
+                <row r="3"><c r="B3"><v>2</v></c></row><row r="4"><c r="B4"><v>3</v></c></row>""";
+        assertThat(ListSheet.read(workbook(false, rows)).get(0).lines())
+                .extracting(line -> line.cell(7))
+                .containsExactly("7", "7", "");
+    }
+
+    @Test
+    void readsStrictOpenXml() throws Exception {
+        assertThat(ListSheet.read(workbook(false, ROWS, "http://purl.oclc.org/ooxml/officeDocument/relationships")))
+                .isEqualTo(ListSheet.read(workbook(false, ROWS)));
+    }
+
     @Test
     void obeysADeclaredSeparatorAndMendsGarbledLetters() throws Exception {
         assertThat(ListSheet.read("\uFEFFsep=:\nZoÃ«: a;b\u202e;c ".getBytes(UTF_8))
@@ -89,8 +127,11 @@ class ListSheetTest {
     }
 
     private static byte[] workbook(boolean from1904, String rows) {
+        return workbook(from1904, rows, "http://schemas.openxmlformats.org/officeDocument/2006/relationships");
+    }
+
+    private static byte[] workbook(boolean from1904, String rows, String relations) {
         String type = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
-        String relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
         Map<String, String> parts = new HashMap<>();
         parts.put("[Content_Types].xml", """
                 <Types><Override PartName="/xl/workbook.xml" ContentType="~sheet.main+xml"/>
@@ -105,7 +146,8 @@ class ListSheetTest {
         parts.put("xl/styles.xml", """
                 <styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000000"/></numFmts><cellXfs>
                 <xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/></cellXfs></styleSheet>""");
-        parts.put("xl/s.xml", "<worksheet><sheetData>" + rows + "</sheetData><mergeCell ref='A2:A3'/></worksheet>");
+        String merged = "<mergeCell ref='A2:A3'/><mergeCell ref='H2:H3'/>";
+        parts.put("xl/s.xml", "<worksheet><sheetData>" + rows + "</sheetData>" + merged + "</worksheet>");
         try {
             return zip(parts);
         } catch (IOException e) {

@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.families;
 
+import org.tallystick.application.lists.CellValues;
+import java.util.stream.Stream;
+import java.util.Set;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,11 +25,20 @@ final class FamilyList {
 
     FamilyList(List<Line> lines, ColumnMapping mapping, LocalDate today) {
         List<ListedPerson> people = new ArrayList<>();
-        lines.forEach(line -> read(line, key -> mapping.value(line, key), today).ifPresent(people::add));
+        Set<String> swapped = CellValues.swappedDates(lines.stream().map(line -> mapping.value(line, ListColumns.BORN)).toList());
+        for (Line line : lines) {
+            Optional<ListedPerson> person = read(line, key -> mapping.value(line, key), today);
+            if (swapped.contains(mapping.value(line, ListColumns.BORN))) {
+                person.ifPresent(doubtful -> remarks.add(doubtful.remark(Finding.MONTH_FIRST, "")));
+            } else {
+                person.ifPresent(people::add);
+            }
+        }
         List<ListedPerson> agreeing = keep(people, ListedPerson::clientNumber, this::withoutContradictions);
         List<ListedPerson> distinct = keep(agreeing, ListedPerson::bsn, this::onePerBsn);
         List<ListedPerson> sound = keep(distinct, FamilyList::identityAtDoor, this::onePerIdentity);
         groups(sound, ListedPerson::clientNumber).forEach(this::addFamily);
+        groups(families.stream().map(family -> family.get(0)).toList(), FamilyList::parentAtDoor).forEach(this::noteSplit);
     }
 
     /** The lines of each family, in the order of the list. */
@@ -92,9 +104,30 @@ final class FamilyList {
                 family.stream().filter(person -> !person.iban().isEmpty()).toList();
         boolean agrees =
                 family.stream().allMatch(person -> PersonalDetails.isSameDoor(person.address(), first.address()))
+                        && haveTheSameParents(family)
                         && kinds(family, ListedPerson::income) == 1
                         && kinds(withIban, ListedPerson::iban) <= 1;
         return agrees ? family : leaveOut(family, Finding.CONTRADICTION, "");
+    }
+
+    /**
+     * Several families can live behind one door, as in a shelter. So each child must have a parent of the first line,
+     * or one who has a line as a holder.
+     */
+    private static boolean haveTheSameParents(List<ListedPerson> family) {
+        Set<String> parents = Stream.concat(Stream.of(family.get(0)), family.stream().filter(ListedPerson::isAdultHolder))
+                .flatMap(ListedPerson::foldedParents)
+                .collect(Collectors.toSet());
+        return family.stream().allMatch(person -> person.foldedParents().anyMatch(parents::contains));
+    }
+
+    private static String parentAtDoor(ListedPerson person) {
+        return PersonalDetails.folded(person.parent()) + " " + doorOf(person);
+    }
+
+    /** A mistyped number that no family has would split one in two. */
+    private void noteSplit(List<ListedPerson> heads) {
+        heads.stream().skip(1).forEach(head -> remarks.add(head.remark(Finding.TWO_NUMBERS, heads.get(0).clientNumber())));
     }
 
     private List<ListedPerson> onePerBsn(List<ListedPerson> group) {
@@ -113,8 +146,11 @@ final class FamilyList {
     }
 
     private static String identityAtDoor(ListedPerson person) {
-        return person.identity() + " " + person.address().postcode()
-                + PersonalDetails.folded(person.address().number());
+        return person.identity() + " " + doorOf(person);
+    }
+
+    private static String doorOf(ListedPerson person) {
+        return person.address().postcode() + PersonalDetails.folded(person.address().number());
     }
 
     private List<ListedPerson> onePerIdentity(List<ListedPerson> group) {

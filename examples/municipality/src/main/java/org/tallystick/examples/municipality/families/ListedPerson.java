@@ -114,6 +114,11 @@ record ListedPerson(
         return PersonalDetails.folded(name) + " " + born.date();
     }
 
+    /** The names of its one or two parents, for comparing. */
+    Stream<String> foldedParents() {
+        return Stream.concat(Stream.of(parent), secondParent.stream()).map(PersonalDetails::folded);
+    }
+
     Remark remark(Finding finding, Object detail) {
         return new Remark(line, clientNumber, name, finding, detail.toString(), finding.leavesOut());
     }

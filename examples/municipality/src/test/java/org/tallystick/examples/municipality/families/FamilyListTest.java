@@ -64,6 +64,7 @@ class FamilyListTest {
         "Ö. Bakker, '', BAD_NAME, 1",
         "9999 AB, '', BAD_ADDRESS, 1",
         "ë, \uFFFD, DAMAGED_CELL, 1",
+        "Ö. Bakker, V. Vreemd, CONTRADICTION, 0",
         "105, 106, CONTRADICTION, 0",
         "Dijk 1, Dijk 2, CONTRADICTION, 0"
     })
@@ -81,6 +82,40 @@ class FamilyListTest {
         FamilyList list = read(HEAD + ZOE + TWIN.replace(";;", ";NL91ABNA0417164300;"));
         assertThat(list.remarks()).isEmpty();
         assertThat(list.families().get(0)).hasSize(2);
+    }
+
+    @Test
+    void neighboursBehindOneDoorAreNotMergedByAMistypedNumber() {
+        FamilyList list = read(HEAD + ZOE + TWIN.replace("Ö. Bakker", "V. Vreemd"));
+        assertThat(list.families()).isEmpty();
+        assertThat(list.remarks()).extracting(Remark::finding).containsOnly(Finding.CONTRADICTION);
+    }
+
+    @Test
+    void aFamilyThatAMistypedNumberSplitsIsNoticed() {
+        assertThat(read(HEAD + ZOE + TWIN.replace("007", "70")).remarks())
+                .extracting(Remark::line, Remark::finding, Remark::detail)
+                .containsExactly(tuple(3, Finding.TWO_NUMBERS, "7"));
+    }
+
+    @Test
+    void anAmericanListGivesNoChildTheWrongBirthday() {
+        String lines = ZOE.replace("14-3-", "3/14/") + ZOE.replace("14-3-", "7/30/") + TWIN.replace("14-3-", "3/4/");
+        assertThat(read(HEAD + lines).remarks())
+                .extracting(Remark::finding)
+                .containsExactly(Finding.BAD_DATE, Finding.BAD_DATE, Finding.MONTH_FIRST);
+    }
+
+    @Test
+    void twoParentsMayChangeColumns() {
+        String lines = ZOE.replace("Bakker;", "Bakker;P. Smit;") + TWIN.replace("Ö. Bakker;", "P. Smit;Ö. Bakker;");
+        assertThat(read(HEAD.replace("Naam;", "Naam;Partner;") + lines).remarks())
+                .isEmpty();
+    }
+
+    @Test
+    void aNumberThatAProgramWroteAsAFractionIsTheSameNumber() {
+        assertThat(read(HEAD + ZOE + TWIN.replace("007", "7.0")).families()).hasSize(1);
     }
 
     @Test

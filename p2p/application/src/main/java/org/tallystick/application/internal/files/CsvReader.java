@@ -1,5 +1,7 @@
 package org.tallystick.application.internal.files;
 
+import java.util.Comparator;
+import java.nio.charset.Charset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,14 @@ final class CsvReader {
 
     /** How some programs keep Excel from dropping leading zeros. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("^=\"([^\"]*+)\"$");
+
+    /** Those in which Excel saves "CSV", "CSV (MS-DOS)" and "CSV (Macintosh)" in western Europe. */
+    private static final List<String> LEGACY_ENCODINGS = List.of("windows-1252", "IBM850", "x-MacRoman");
+
+    /** What Windows-1252 makes of the accents of the other two. */
+    private static final Pattern MISREAD = Pattern.compile("\\p{L}[‚ƒ„†‡ˆ‰‹‘•Ÿ¡¢£¤]|\\p{Ll}[ŠŽ]|\\p{L}”\\p{L}|\uFFFD");
+
+    private static final String USUAL_ACCENTS = "áäçéèëíïñóöúü";
 
     private static final int SAMPLE_LINES = 50;
     private static final int MAX_SEPARATORS = 4_000_000;
@@ -81,7 +91,7 @@ final class CsvReader {
         return best;
     }
 
-    /** UTF-16 by its mark or its zero bytes; else each line as UTF-8 or Windows-1252, since lists get pasted together. */
+    /** UTF-16 by its mark or its zero bytes; else each line as UTF-8 or an older encoding, since lists get pasted together. */
     private static String decode(byte[] file) {
         if (UploadedBytes.startsWith(file, 0xff, 0xfe) || UploadedBytes.startsWith(file, 0xfe, 0xff)) {
             return new String(file, StandardCharsets.UTF_16);
@@ -92,12 +102,33 @@ final class CsvReader {
         if (file.length >= 4 && file[0] == 0 && file[2] == 0) {
             return new String(file, StandardCharsets.UTF_16BE);
         }
+        Charset legacy = legacyEncoding(file);
         StringBuilder text = new StringBuilder();
         new String(file, StandardCharsets.ISO_8859_1).lines().forEach(line -> {
             byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-            text.append(UploadedBytes.utf8(bytes).orElseGet(() -> new String(bytes, UploadedBytes.WINDOWS_1252)))
+            text.append(UploadedBytes.utf8(bytes).orElseGet(() -> new String(bytes, legacy)))
                     .append('\n');
         });
         return text.toString();
+    }
+
+    /** Windows-1252, unless that gives words which no name has, and another encoding gives more usual accents. */
+    private static Charset legacyEncoding(byte[] file) {
+        byte[] legacy = new String(file, StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> UploadedBytes.utf8(line.getBytes(StandardCharsets.ISO_8859_1)).isEmpty())
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.ISO_8859_1);
+        if (!MISREAD.matcher(new String(legacy, UploadedBytes.WINDOWS_1252)).find()) {
+            return UploadedBytes.WINDOWS_1252;
+        }
+        return LEGACY_ENCODINGS.stream()
+                .filter(Charset::isSupported)
+                .map(Charset::forName)
+                .max(Comparator.comparing(encoding -> new String(legacy, encoding)
+                        .chars()
+                        .filter(letter -> USUAL_ACCENTS.indexOf(letter) >= 0)
+                        .count()))
+                .orElseThrow();
     }
 }

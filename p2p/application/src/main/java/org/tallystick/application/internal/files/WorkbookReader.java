@@ -1,5 +1,11 @@
 package org.tallystick.application.internal.files;
 
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -7,7 +13,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +40,13 @@ final class WorkbookReader {
     private static final int MAX_SCALE = 400;
     private static final int MAX_FORMAT_LENGTH = 255;
     private static final int MAX_SHEETS = 100;
+
+    private static final String STRICT_RELATIONS = "http://purl.oclc.org/ooxml/officeDocument/relationships";
+    private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private static final Pattern ISO_DATE_CELL = Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\bt=.)d(?=[\"'])");
+
+    /** How a workbook writes a control character, such as the return in an address of two lines. */
+    private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
     private WorkbookReader() {}
 
@@ -65,9 +77,10 @@ final class WorkbookReader {
             zip.setLevel(Deflater.NO_COMPRESSION);
             for (Map.Entry<String, byte[]> part : parts.entrySet()) {
                 if (part.getKey().endsWith(".xml") || part.getKey().endsWith(".rels")) {
-                    survey.check(part.getKey(), part.getValue());
+                    byte[] content = withoutStrictForms(part.getValue());
+                    survey.check(part.getKey(), content);
                     zip.putNextEntry(new ZipEntry(part.getKey()));
-                    zip.write(part.getValue());
+                    zip.write(content);
                 }
             }
         }
@@ -75,28 +88,36 @@ final class WorkbookReader {
                 new ByteArrayInputStream(checked.toByteArray()), new ReadingOptions(survey.hasStyles(), true));
     }
 
+    /** The library knows neither the namespace of "Strict Open XML" nor cells with ISO dates, which become text. */
+    private static byte[] withoutStrictForms(byte[] part) {
+        String text = new String(part, StandardCharsets.ISO_8859_1).replace(STRICT_RELATIONS, RELATIONS);
+        return ISO_DATE_CELL.matcher(text).replaceAll("$1str").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** A cell that is merged downwards gives its text to each of its rows, as a reader of the sheet understands it. */
     private static void readSheet(Sheet sheet, boolean from1904, WorkbookSurvey survey, ListReader target)
             throws IOException, UnreadableFileException {
         record Merged(String text, int lastRow) {}
         Map<String, Integer> lastRows = survey.lastRowsOfMergedCells(sheet.getId());
-        Map<Integer, Merged> merged = new HashMap<>();
+        Set<String> emptyTexts = survey.emptyTexts(sheet.getId());
+        SortedMap<Integer, Merged> merged = new TreeMap<>();
         try (Stream<Row> rows = sheet.openStream()) {
-            int number = 0;
+            int previous = 0;
             for (Iterator<Row> each = rows.iterator(); each.hasNext(); ) {
                 Row row = each.next();
-                number = Math.max(number + 1, row.getRowNum());
+                int number = Math.max(previous + 1, row.getRowNum());
+                previous = number;
+                merged.values().removeIf(above -> above.lastRow() < number);
+                int width = Math.max(row.getCellCount(), merged.isEmpty() ? 0 : merged.lastKey() + 1);
                 List<String> cells = new ArrayList<>();
-                for (Cell cell : row) {
-                    Merged above = merged.get(cells.size());
-                    String text = above != null && number <= above.lastRow() ? above.text() : text(cell, from1904);
-                    Integer lastRow = cell == null || lastRows.isEmpty()
-                            ? null
-                            : lastRows.get(cell.getAddress().toString());
-                    if (lastRow != null) {
-                        merged.put(cells.size(), new Merged(text, lastRow));
+                for (int column = 0; column < width; column++) {
+                    Cell cell = column < row.getCellCount() ? row.getCell(column) : null;
+                    String address = cell == null ? "" : cell.getAddress().toString();
+                    String own = cell == null || emptyTexts.contains(address) ? "" : text(cell, from1904);
+                    cells.add(merged.containsKey(column) ? merged.get(column).text() : own);
+                    if (lastRows.containsKey(address)) {
+                        merged.put(column, new Merged(cells.get(column), lastRows.get(address)));
                     }
-                    cells.add(text);
                 }
                 target.addLine(number, row.isHidden(), cells);
             }
@@ -104,9 +125,6 @@ final class WorkbookReader {
     }
 
     private static String text(Cell cell, boolean from1904) {
-        if (cell == null) {
-            return "";
-        }
         if (cell.getType() == CellType.ERROR || (cell.getFormula() != null && cell.getValue() == null)) {
             return NO_VALUE;
         }
@@ -114,7 +132,8 @@ final class WorkbookReader {
             int formatId = Objects.requireNonNullElse(cell.getDataFormatId(), 0);
             return number(number, formatId, Objects.requireNonNullElse(cell.getDataFormatString(), ""), from1904);
         }
-        return Objects.toString(cell.getValue(), "");
+        return ESCAPE.matcher(Objects.toString(cell.getValue(), ""))
+                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
     }
 
     /** The ids 9 and 10 are the built-in percentages; 14 to 17 and 22 are the built-in dates. */

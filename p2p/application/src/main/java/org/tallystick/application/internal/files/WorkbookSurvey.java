@@ -1,5 +1,8 @@
 package org.tallystick.application.internal.files;
 
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +13,7 @@ import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** A first pass over a workbook. It refuses what would exhaust fastexcel, and notes the merged cells, which that skips. */
+/** A first pass over a workbook. It refuses what would exhaust fastexcel, and notes what that does not tell. */
 final class WorkbookSurvey extends DefaultHandler {
     /** The library allocates a list as long as a cell's column number. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
@@ -22,7 +25,12 @@ final class WorkbookSurvey extends DefaultHandler {
 
     private final Map<String, String> partOfSheet = new HashMap<>();
     private final Map<String, Map<String, Integer>> mergedByPart = new HashMap<>();
+    private final Map<String, Set<String>> emptyTextsByPart = new HashMap<>();
     private String part = "";
+
+    /** The address of the present cell, if it holds the text that a formula gave. */
+    private Optional<String> textResult = Optional.empty();
+
     private int valueLength;
     private boolean isValue;
     private boolean hasStyles;
@@ -41,6 +49,11 @@ final class WorkbookSurvey extends DefaultHandler {
         return mergedByPart.getOrDefault(partOfSheet.get(sheetId), Map.of());
     }
 
+    /** The addresses of a sheet's formulas that gave an empty text, which the library takes for a missing result. */
+    Set<String> emptyTexts(String sheetId) {
+        return emptyTextsByPart.getOrDefault(partOfSheet.get(sheetId), Set.of());
+    }
+
     @Override
     public void startElement(String uri, String name, String qualified, Attributes attributes) throws SAXException {
         if (name.equals("v") && !isValue) {
@@ -49,6 +62,8 @@ final class WorkbookSurvey extends DefaultHandler {
         }
         hasStyles |= name.equals("styleSheet");
         if (name.equals("c")) {
+            boolean isText = Objects.equals(attributes.getValue("t"), "str");
+            textResult = Optional.ofNullable(attributes.getValue("r")).filter(address -> isText);
             for (int i = 0; i < attributes.getLength(); i++) {
                 if (attributes.getLocalName(i).equals("r")
                         && !ADDRESS.matcher(attributes.getValue(i)).matches()) {
@@ -70,6 +85,9 @@ final class WorkbookSurvey extends DefaultHandler {
 
     @Override
     public void endElement(String uri, String name, String qualified) {
+        if (name.equals("v") && valueLength == 0) {
+            textResult.ifPresent(address -> emptyTextsByPart.computeIfAbsent(part, key -> new HashSet<>()).add(address));
+        }
         isValue &= !name.equals("v");
     }
 
