@@ -104,7 +104,12 @@ test('the booking of an exact pass is that sale, and may be held', async () => {
 
 const BOOKED_ELSEWHERE = revert('AlreadyBooked', { at: '2027-03-05T10:00:00.001Z' });
 
-for (const problem of [BOOKED_ELSEWHERE, revert('NotEnoughLeft'), { reason: 'NOT_ADMITTED' }, { reason: 'MALFORMED' }]) {
+for (const problem of [
+  BOOKED_ELSEWHERE,
+  revert('NotEnoughLeft'),
+  { reason: 'NOT_ADMITTED' },
+  { reason: 'MALFORMED' },
+]) {
   test(`after ${problem.reason} a sale stays with that reason, and only a person sends it again`, async () => {
     const { ledger, outbox } = newTill();
     ledger.problem = problem;

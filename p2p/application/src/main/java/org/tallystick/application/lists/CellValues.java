@@ -1,16 +1,16 @@
 package org.tallystick.application.lists;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 public final class CellValues {
     private static final int MAX_LENGTH = 60;
     private static final int MIN_YEAR = 1900;
-    private static final Pattern TIME = Pattern.compile("[ t]\\d{1,2}:\\d\\d(:\\d\\d(\\.\\d+)?)?( ?[ap]m)?$|t00:00:00(\\.0+)?z$");
+    private static final Pattern TIME =
+            Pattern.compile("[ t]\\d{1,2}:\\d\\d(:\\d\\d(\\.\\d+)?)?( ?[ap]m)?$|t00:00:00(\\.0+)?z$");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})[-/.](\\d\\d?)[-/.](\\d\\d?)");
     private static final Pattern DAY_FIRST =
             Pattern.compile("(\\d\\d?)[-/. ]+(\\d\\d?|[a-z]+)[-/. ]+'?(\\d{4}|\\d\\d)");
@@ -108,11 +109,14 @@ public final class CellValues {
         }
         Set<String> swapped = new HashSet<>();
         for (List<Numbers> dates : bySeparator.values()) {
-            long monthFirst = dates.stream().filter(date -> date.second() > LAST_MONTH).count();
-            long dayFirst = dates.stream().filter(date -> date.first() > LAST_MONTH).count();
+            long monthFirst =
+                    dates.stream().filter(date -> date.second() > LAST_MONTH).count();
+            long dayFirst =
+                    dates.stream().filter(date -> date.first() > LAST_MONTH).count();
             if (monthFirst > Math.max(1, dayFirst)) {
                 dates.stream()
-                        .filter(date -> date.first() != date.second() && Math.max(date.first(), date.second()) <= LAST_MONTH)
+                        .filter(date ->
+                                date.first() != date.second() && Math.max(date.first(), date.second()) <= LAST_MONTH)
                         .forEach(date -> swapped.add(date.cell()));
             }
         }
@@ -121,7 +125,10 @@ public final class CellValues {
 
     /** A Dutch citizen service number as nine digits, if it passes the eleven-test. One lost zero is put back. */
     public static Optional<String> bsn(String cell) {
-        String digits = bounded(cell).replaceFirst("^(\\d+)\\.0$", "$1").replaceAll("^'|[ .-]", "").replaceFirst("^\\d{8}$", "0$0");
+        String digits = bounded(cell)
+                .replaceFirst("^(\\d+)\\.0$", "$1")
+                .replaceAll("^'|[ .-]", "")
+                .replaceFirst("^\\d{8}$", "0$0");
         if (!digits.matches("(?!00)\\d{9}")) {
             return Optional.empty();
         }
@@ -159,7 +166,8 @@ public final class CellValues {
      * {@code 1.2E+8}, or letters that it could not encode. Ask this of names and numbers that are taken as text.
      */
     public static boolean isDamaged(String cell) {
-        return LOST_LETTER.matcher(cell).find() || bounded(cell).matches("#+|#N/[AB]|#[\\p{Lu}/0.]+[!?]|\\d([.,]\\d+)?E\\+\\d+");
+        return LOST_LETTER.matcher(cell).find()
+                || bounded(cell).matches("#+|#N/[AB]|#[\\p{Lu}/0.]+[!?]|\\d([.,]\\d+)?E\\+\\d+");
     }
 
     private static ListedDate date(String yearText, String monthText, String dayText, LocalDate latest) {

@@ -1,10 +1,10 @@
 package org.tallystick.application.lists;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +41,16 @@ class CellValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9999.80.002,999980002", "12345672,012345672", "12345672.0,012345672", "10000002.0,", "9999.80.002.0,", "999980003,", "000000000,", "1.2E+8,"})
+    @CsvSource({
+        "9999.80.002,999980002",
+        "12345672,012345672",
+        "12345672.0,012345672",
+        "10000002.0,",
+        "9999.80.002.0,",
+        "999980003,",
+        "000000000,",
+        "1.2E+8,"
+    })
     void readsCitizenServiceNumbers(String cell, String expected) {
         assertThat(CellValues.bsn(cell)).isEqualTo(Optional.ofNullable(expected));
     }
@@ -63,7 +72,16 @@ class CellValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"#REF!,true", "#N/A,true", "1.2E+8,true", "Zo\uFFFD,true", "G?owacki,true", "?ahin,true", "#12,false", "Zoë,false"})
+    @CsvSource({
+        "#REF!,true",
+        "#N/A,true",
+        "1.2E+8,true",
+        "Zo\uFFFD,true",
+        "G?owacki,true",
+        "?ahin,true",
+        "#12,false",
+        "Zoë,false"
+    })
     void recognisesDestroyedValues(String cell, boolean expected) {
         assertThat(CellValues.isDamaged(cell)).isEqualTo(expected);
     }
@@ -75,6 +93,7 @@ class CellValuesTest {
         "2/13/2015 7/30/2016 13/2/2015 30/7/2016 2/3/2015, ''"
     })
     void findsTheDatesThatAColumnShowsToBeSwapped(String column, String swapped) {
-        assertThat(String.join(" ", CellValues.swappedDates(List.of(column.split(" "))))).isEqualTo(swapped);
+        assertThat(String.join(" ", CellValues.swappedDates(List.of(column.split(" ")))))
+                .isEqualTo(swapped);
     }
 }

@@ -40,7 +40,11 @@ class ListSheetTest {
 
     @ParameterizedTest
     @CsvSource({
-        "IBM850,Zoë", "IBM850,René Gül", "x-MacRoman,Zoë", "x-MacRoman,Renée Köse", "windows-1252,’s-Heer Miloš – Žarko"
+        "IBM850,Zoë",
+        "IBM850,René Gül",
+        "x-MacRoman,Zoë",
+        "x-MacRoman,Renée Köse",
+        "windows-1252,’s-Heer Miloš – Žarko"
     })
     void readsWhatExcelSavesForDosAndMacintosh(String encoding, String name) throws Exception {
         byte[] csv = ("a;b\r" + name + ";1\r").getBytes(Charset.forName(encoding));

@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.application.lists.CellValues;
-import java.util.stream.Stream;
-import java.util.Set;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,9 +7,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.lists.CellValues;
 import org.tallystick.application.lists.CellValues.Assumption;
 import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.application.lists.ListSheet.Line;
@@ -25,7 +25,9 @@ final class FamilyList {
 
     FamilyList(List<Line> lines, ColumnMapping mapping, LocalDate today) {
         List<ListedPerson> people = new ArrayList<>();
-        Set<String> swapped = CellValues.swappedDates(lines.stream().map(line -> mapping.value(line, ListColumns.BORN)).toList());
+        Set<String> swapped = CellValues.swappedDates(lines.stream()
+                .map(line -> mapping.value(line, ListColumns.BORN))
+                .toList());
         for (Line line : lines) {
             Optional<ListedPerson> person = read(line, key -> mapping.value(line, key), today);
             if (swapped.contains(mapping.value(line, ListColumns.BORN))) {
@@ -38,7 +40,8 @@ final class FamilyList {
         List<ListedPerson> distinct = keep(agreeing, ListedPerson::bsn, this::onePerBsn);
         List<ListedPerson> sound = keep(distinct, FamilyList::identityAtDoor, this::onePerIdentity);
         groups(sound, ListedPerson::clientNumber).forEach(this::addFamily);
-        groups(families.stream().map(family -> family.get(0)).toList(), FamilyList::parentAtDoor).forEach(this::noteSplit);
+        groups(families.stream().map(family -> family.get(0)).toList(), FamilyList::parentAtDoor)
+                .forEach(this::noteSplit);
     }
 
     /** The lines of each family, in the order of the list. */
@@ -115,7 +118,8 @@ final class FamilyList {
      * or one who has a line as a holder.
      */
     private static boolean haveTheSameParents(List<ListedPerson> family) {
-        Set<String> parents = Stream.concat(Stream.of(family.get(0)), family.stream().filter(ListedPerson::isAdultHolder))
+        Set<String> parents = Stream.concat(
+                        Stream.of(family.get(0)), family.stream().filter(ListedPerson::isAdultHolder))
                 .flatMap(ListedPerson::foldedParents)
                 .collect(Collectors.toSet());
         return family.stream().allMatch(person -> person.foldedParents().anyMatch(parents::contains));
@@ -127,7 +131,10 @@ final class FamilyList {
 
     /** A mistyped number that no family has would split one in two. */
     private void noteSplit(List<ListedPerson> heads) {
-        heads.stream().skip(1).forEach(head -> remarks.add(head.remark(Finding.TWO_NUMBERS, heads.get(0).clientNumber())));
+        heads.stream()
+                .skip(1)
+                .forEach(head -> remarks.add(
+                        head.remark(Finding.TWO_NUMBERS, heads.get(0).clientNumber())));
     }
 
     private List<ListedPerson> onePerBsn(List<ListedPerson> group) {
@@ -150,7 +157,8 @@ final class FamilyList {
     }
 
     private static String doorOf(ListedPerson person) {
-        return person.address().postcode() + PersonalDetails.folded(person.address().number());
+        return person.address().postcode()
+                + PersonalDetails.folded(person.address().number());
     }
 
     private List<ListedPerson> onePerIdentity(List<ListedPerson> group) {

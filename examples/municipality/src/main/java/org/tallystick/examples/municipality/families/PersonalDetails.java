@@ -23,7 +23,10 @@ final class PersonalDetails {
 
     /** In capitals and without leading zeros, which spreadsheets drop, or the {@code .0} that some programs add. */
     static Optional<String> clientNumber(String typed) {
-        return Optional.of(TypedText.clean(typed).replaceFirst("^(\\d+)\\.0$", "$1").replaceFirst("^0+", "").toUpperCase(Locale.ROOT))
+        return Optional.of(TypedText.clean(typed)
+                        .replaceFirst("^(\\d+)\\.0$", "$1")
+                        .replaceFirst("^0+", "")
+                        .toUpperCase(Locale.ROOT))
                 .filter(number -> number.matches("[\\w./-]{1,30}"));
     }
 

@@ -1,10 +1,10 @@
 package org.tallystick.examples.municipality.payouts;
 
-import org.tallystick.application.bank.PaymentFile.Rejected;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.bank.PaymentFile.Rejected;
 import org.tallystick.application.bank.Reconciliation.Booking;
 import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;

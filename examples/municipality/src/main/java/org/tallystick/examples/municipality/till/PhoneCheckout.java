@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.till;
 
-import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
@@ -105,7 +105,7 @@ final class PhoneCheckout {
         return signed.signer().equals(asked.card())
                 && signed.signatures().size() == 1
                 && signed.contract().equals(CONTRACT)
- && terms.product().equals(Product.ANY)
+                && terms.product().equals(Product.ANY)
                 && terms.mode() == Mode.EXACT
                 && terms.number() == asked.number()
                 && terms.submitter().equals(Optional.of(asked.shop()))

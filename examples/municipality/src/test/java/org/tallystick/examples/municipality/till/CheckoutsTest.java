@@ -102,9 +102,16 @@ class CheckoutsTest {
     void aPassThatNoCallCanHoldIsNotHandedOn() {
         checkout.ask(question(80));
         Signed<Pass> right = pass(Mode.EXACT, SHOP, Quantity.cents(80), 7);
-        Signed<Pass> unsendable = new Signed<>(right.ledger(), "é".repeat(64), right.statement(), PHONE, right.signatures());
+        Signed<Pass> unsendable =
+                new Signed<>(right.ledger(), "é".repeat(64), right.statement(), PHONE, right.signatures());
         assertThatThrownBy(() -> checkout.agree(unsendable, NOW)).hasMessage("NotThePassAskedFor");
-        Pass wordy = new Pass(Mode.EXACT, Optional.of(SHOP), new Product("a".repeat(33)), Quantity.cents(80), 7, NOW.plusSeconds(600));
+        Pass wordy = new Pass(
+                Mode.EXACT,
+                Optional.of(SHOP),
+                new Product("a".repeat(33)),
+                Quantity.cents(80),
+                7,
+                NOW.plusSeconds(600));
         Signed<Pass> tooLong = new Signed<>(right.ledger(), right.contract(), wordy, PHONE, right.signatures());
         assertThatThrownBy(() -> checkout.agree(tooLong, NOW)).hasMessage("NotThePassAskedFor");
     }

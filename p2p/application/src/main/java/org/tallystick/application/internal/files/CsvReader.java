@@ -1,10 +1,10 @@
 package org.tallystick.application.internal.files;
 
-import java.util.Comparator;
-import java.nio.charset.Charset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -116,7 +116,8 @@ final class CsvReader {
     private static Charset legacyEncoding(byte[] file) {
         byte[] legacy = new String(file, StandardCharsets.ISO_8859_1)
                 .lines()
-                .filter(line -> UploadedBytes.utf8(line.getBytes(StandardCharsets.ISO_8859_1)).isEmpty())
+                .filter(line -> UploadedBytes.utf8(line.getBytes(StandardCharsets.ISO_8859_1))
+                        .isEmpty())
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.ISO_8859_1);
         if (!MISREAD.matcher(new String(legacy, UploadedBytes.WINDOWS_1252)).find()) {

@@ -1,10 +1,10 @@
 package org.tallystick.application.internal.files;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 import org.tallystick.application.bank.PaymentFile.Rejected;

@@ -1,11 +1,11 @@
 package org.tallystick.application.internal.files;
 
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.application.UnreadableFileException;
@@ -86,7 +86,9 @@ final class WorkbookSurvey extends DefaultHandler {
     @Override
     public void endElement(String uri, String name, String qualified) {
         if (name.equals("v") && valueLength == 0) {
-            textResult.ifPresent(address -> emptyTextsByPart.computeIfAbsent(part, key -> new HashSet<>()).add(address));
+            textResult.ifPresent(address -> emptyTextsByPart
+                    .computeIfAbsent(part, key -> new HashSet<>())
+                    .add(address));
         }
         isValue &= !name.equals("v");
     }
