@@ -31,6 +31,13 @@ test('a text has its values, its singular, and each language', () => {
   assert.equal(t.in('nl')('loans', { count: 2 }), '2 leningen');
 });
 
+test('a value that ends with a full stop gets no second one', () => {
+  const text = '{name} pays {name}. Done.';
+  const own = defineTexts({ en: { text }, nl: { text } });
+  assert.equal(own('text', { name: 'De Tol B.V.' }), 'De Tol B.V. pays De Tol B.V. Done.');
+  assert.equal(own('text', { name: 'De Tol' }), 'De Tol pays De Tol. Done.');
+});
+
 test('a placeholder names its format, which follows the language of the text', () => {
   const text = '{cents:money}, {until:day}';
   const own = defineTexts({ en: { text }, nl: { text } });

@@ -13,7 +13,8 @@ import { formatsIn } from './formats.js';
 /** The keys of words for names that the server sends. They count on every screen, whichever folder has them. */
 const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
 
-const PLACEHOLDER = /\{(\w+)(?::(money|number|day|moment))?}/g;
+/** With the full stop that follows it, if one does. */
+const PLACEHOLDER = /\{(\w+)(?::(money|number|day|moment))?}(\.?)/g;
 
 /** @type {Record<string, string>} from all folders that have been loaded */
 const sharedTexts = {};
@@ -61,7 +62,10 @@ function lookUp(texts, key, values = {}, chosen) {
     return undefined;
   }
   const text = (values.count === 1 && texts[`${key}.one`]) || texts[key];
-  return text.replace(PLACEHOLDER, (_, name, format) => formatValue(values[name], format, chosen));
+  return text.replace(PLACEHOLDER, (_, name, format, fullStop) => {
+    const value = formatValue(values[name], format, chosen);
+    return value.endsWith('.') ? value : value + fullStop; // a name such as "De Tol B.V." ends its sentence
+  });
 }
 
 /**

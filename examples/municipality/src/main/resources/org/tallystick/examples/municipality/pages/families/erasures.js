@@ -81,11 +81,21 @@ function receiptLine({ order, words }) {
 }
 
 /** @param {Confirmation} confirmation */
-function confirmationBadge({ holder: { organisation }, word, loss }) {
+function confirmationBadge(confirmation) {
+  const { tone, text } = verdictOn(confirmation);
+  return tone === 'bad' ? note(tone, text) : badge(tone, text);
+}
+
+/**
+ * After a takeover the successor confirms for its own disk, and not for that of the old server. That must not read as "erased".
+ * @param {Confirmation} confirmation
+ * @returns {{tone: 'good' | 'warn' | 'bad', text: string}}
+ */
+export function verdictOn({ holder: { organisation }, word, loss }) {
   if (loss) {
-    return note('bad', t('erasures.withLoss', { organisation }));
+    return { tone: 'bad', text: t('erasures.withLoss', { organisation }) };
   }
   return word
-    ? badge('good', t('erasures.erased', { organisation }))
-    : badge('warn', t('erasures.notYet', { organisation }));
+    ? { tone: 'good', text: t('erasures.erased', { organisation }) }
+    : { tone: 'warn', text: t('erasures.notYet', { organisation }) };
 }

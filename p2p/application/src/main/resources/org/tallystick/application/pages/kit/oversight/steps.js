@@ -42,7 +42,7 @@ export function defineCallSentences(sentences) {
  * @param {Record<string, string>} parameters the first step, and the filters of `ShowSteps`
  * @returns {Promise<Child>}
  */
-export async function stepsCard({ order }, calls, { from = '0', call, field, failed }) {
+export async function stepsCard({ order, state, failed: failures }, calls, { from = '0', call, field, failed }) {
   const start = Number(from);
   /** @type {{steps: StepView[], next?: number}} */
   const page = await read('ShowSteps', { order, from: start, call, field, failed: failed ? true : undefined });
@@ -54,12 +54,24 @@ export async function stepsCard({ order }, calls, { from = '0', call, field, fai
   const further = page.next && pathInRole('order', { id: order, from: page.next, call, field, failed });
   const all = link(pathInRole('order', { id: order }), t('order.allSteps'));
   return card(
-    t('order.exactly'),
+    stepsTitle(state, failures),
     (isFiltered || start > 0 || page.next != null) &&
       el('p.soft', t('order.onlySome'), ' ', (isFiltered || start > 0) && all),
     el('ol.steps', items),
     further ? row(linkButton(further, t('order.moreSteps'))) : null,
   );
+}
+
+/**
+ * Speaks of the past only if every step has taken effect, and of the future only while one still can.
+ * @param {Summary['state']} state
+ * @param {number} failures
+ */
+export function stepsTitle(state, failures) {
+  if (state === 'DONE' && failures === 0) {
+    return t('order.hasHappened');
+  }
+  return ['DONE', 'REJECTED', 'EXPIRED'].includes(state) ? t('order.wasOrdered') : t('order.willHappen');
 }
 
 /**
