@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
@@ -17,6 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /** Finds the current versions of households. Safe for use by several threads; methods block. */
 public final class Households {
@@ -115,6 +117,13 @@ public final class Households {
     /** Whether an erasure waits. Nothing new may be filed about the household then, since it would stay behind. */
     public boolean isBeingErased(Version<Household> household) {
         return pendingErasure(household).isPresent();
+    }
+
+    /** The current version, for a change. Refuses the operation with {@code NotFound}, or {@code BeingErased} while an erasure waits. */
+    public Version<Household> changeable(Hash id) {
+        Version<Household> version = kit.dossiers().get(id, Household.class);
+        Operation.require(!isBeingErased(version), "BeingErased");
+        return version;
     }
 
     private Optional<AccountId> phoneOf(AccountId right, Parent parent) {

@@ -41,6 +41,11 @@ public final class Schemes {
         return find(scheme).orElseThrow(() -> Operation.refusal("NotFound"));
     }
 
+    /** For a sentence: the title of a scheme, or its name if it has no offer. */
+    public String titleOf(Scheme scheme) {
+        return kit.query(new Offers.OfferOf(scheme)).map(Offer::title).orElse(scheme.name());
+    }
+
     /** The schemes of all years, the latest first. */
     public List<SchemeView> all() {
         return endingAfter(Instant.EPOCH);

@@ -29,6 +29,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
 import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
 import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
@@ -147,9 +149,26 @@ public record BenchPeople(BenchTown town) {
         return key;
     }
 
-    /** The proof that a key is meant for a right. */
+    /** A coupon that two officers have issued. */
+    public AccountId coupon(AccountId right, long cents) {
+        AccountId coupon = town.account("coupon " + town.nextNumber());
+        town.carryOut(new IssueCoupons(List.of(possession(coupon, right, Medium.COUPON)), Quantity.cents(cents)));
+        return coupon;
+    }
+
+    /** A coupon pays at a toy shop. */
+    public PaymentId redeem(AccountId coupon, AccountId shop, long cents) {
+        Instant end = town.now().plus(Duration.ofMinutes(2));
+        Pass pass = new Pass(Mode.UP_TO, Optional.of(shop), Trade.TOYS.product(), Quantity.cents(cents), 0, end);
+        Pay pay = Pay.of(town.sign(coupon, pass));
+        town.send(shop, pay);
+        return pay.id();
+    }
+
+    /** The proof that a key is meant for a right. That of paper outlasts its order. */
     public Signed<Possession> possession(AccountId key, AccountId right, Medium medium) {
-        return town.sign(key, new Possession(right, medium, -1, town.now().plus(Duration.ofMinutes(5))));
+        Duration term = medium == Medium.PHONE ? Duration.ofMinutes(5) : PaperOperations.ORDER_TERM.plusDays(1);
+        return town.sign(key, new Possession(right, medium, -1, town.now().plus(term)));
     }
 
     /** A key's instruction. */

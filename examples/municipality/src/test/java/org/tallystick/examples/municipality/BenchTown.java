@@ -27,6 +27,7 @@ import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
@@ -231,9 +232,9 @@ public final class BenchTown {
         ledger.bench().advance(by);
     }
 
-    /** Makes the calls that are due, as the node's keeper does. Their events reach no list. */
-    public void runDue() {
-        BenchLedger.unchecked(ledger.bench()::runDue);
+    /** Puts the first erasure whose period has passed into force, as a holder's node does. */
+    public void enforceErasure() {
+        send(kit.service(), new Expire(BenchKit.TOWN));
     }
 
     /** Runs each repeated task of the service once. */

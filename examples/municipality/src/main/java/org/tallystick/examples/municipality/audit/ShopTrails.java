@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.model.AccountId;
@@ -24,13 +26,9 @@ record ShopTrails(Town town) {
 
     Map<AccountId, ShopTrail> all() {
         Map<AccountId, ShopTrail> shops = new LinkedHashMap<>();
-        Optional<Long> next = Optional.of(0L);
-        while (next.isPresent()) {
-            Dossiers.Page<Business> page = town.dossiers().all(Business.class, next.get(), Dossiers.MAX_PAGE);
-            page.versions()
-                    .forEach(shop ->
-                            find(new AccountId(shop.id())).ifPresent(trail -> shops.put(trail.account(), trail)));
-            next = page.next();
+        for (Version<Business> shop :
+                Versions.onEveryPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE))) {
+            find(new AccountId(shop.id())).ifPresent(trail -> shops.put(trail.account(), trail));
         }
         return shops;
     }

@@ -2,9 +2,7 @@ package org.tallystick.examples.municipality.families;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.application.Dossiers;
@@ -17,6 +15,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Hash;
 
 /**
@@ -51,14 +50,7 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
     }
 
     private static List<Version<ErasedGrants>> allIn(Town town, Scheme scheme) {
-        List<Version<ErasedGrants>> all = new ArrayList<>();
-        Optional<Long> next = Optional.of(0L);
-        while (next.isPresent()) {
-            Dossiers.Page<ErasedGrants> page = town.dossiers().lookup(BY_SCHEME, scheme, next.get(), Dossiers.MAX_PAGE);
-            all.addAll(page.versions());
-            next = page.next();
-        }
-        return all;
+        return Versions.onEveryPage(after -> town.dossiers().lookup(BY_SCHEME, scheme, after, Dossiers.MAX_PAGE));
     }
 
     /** The call after which the holders erase a version by themselves, soon after its scheme's end. */

@@ -14,9 +14,7 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Orders.Step;
-import org.tallystick.application.Orders.Summary;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
@@ -31,6 +29,7 @@ import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.families.Annexes.Annex;
 import org.tallystick.examples.municipality.families.FamilyOperations.Obstacle;
 import org.tallystick.examples.municipality.families.Register.Entitled;
@@ -83,10 +82,7 @@ record Erasures(Town town) {
         for (int i = 1; i < history.size(); i++) {
             Version<Household> after = history.get(i - 1);
             if (redirects(history.get(i).value(), after.value())) {
-                times.add(FamilyViews.adoptedBy(town, after)
-                        .flatMap(Summary::approver)
-                        .map(SignedBy::at)
-                        .orElse(after.at()));
+                times.add(Versions.countsSince(town, after));
             }
         }
         return times;
@@ -113,7 +109,7 @@ record Erasures(Town town) {
 
     /** The family's own dossier goes first, and the rest only while it has not changed. The marks go into the same step. */
     List<Step> steps(Hash id, Clerk clerk) {
-        Version<Household> version = FamilyEdits.changeable(town, id);
+        Version<Household> version = town.households().changeable(id);
         obstacles(version).stream().findFirst().ifPresent(obstacle -> {
             throw Operation.refusal(obstacle.reason(), "until", obstacle.until().orElse(null));
         });

@@ -43,13 +43,6 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         return new FamilyForms(town.letters()::guardian, town.today());
     }
 
-    /** The current version; refuses the operation with {@code BeingErased} while an erasure waits. */
-    static Version<Household> changeable(Town town, Hash id) {
-        Version<Household> version = town.dossiers().get(id, Household.class);
-        Operation.require(!town.households().isBeingErased(version), "BeingErased");
-        return version;
-    }
-
     PreparedFamily create(NewFamily wish, WriteRequest request) {
         Household typed = forms().read(wish.family(), Optional.empty());
         Household household = new Household(
@@ -111,7 +104,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
     }
 
     Draft edit(EditFamily wish, WriteRequest request) {
-        Version<Household> version = changeable(town, wish.id());
+        Version<Household> version = town.households().changeable(wish.id());
         Operation.require(version.number() == wish.version(), "Overtaken");
         Household before = version.value();
         Household after = forms().read(wish.family(), Optional.of(before));
@@ -165,11 +158,11 @@ record FamilyEdits(Town town, FamilyOrders orders) {
     }
 
     Draft move(MoveMember wish, WriteRequest request) {
-        Version<Household> from = changeable(town, wish.from());
+        Version<Household> from = town.households().changeable(wish.from());
         Version<Household> to = PersonalDetails.clientNumber(wish.toClientNumber())
                 .flatMap(town.households()::byClientNumber)
                 .filter(found -> !found.id().equals(from.id()))
-                .map(found -> changeable(town, found.id()))
+                .map(found -> town.households().changeable(found.id()))
                 .orElseThrow(() -> Operation.refusal("NoOtherFamily"));
         Member was = HouseholdSteps.member(from.value(), wish.bsn());
         Member moved = new Member(was.bsn(), was.name(), was.born(), wish.self(), was.salt(), was.schemes());

@@ -25,6 +25,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -77,12 +78,8 @@ record FamilyNotes(Town town) {
                 .orElse(right.hash().shortHex());
         return town.kit()
                 .query(new RightOf(right))
-                .map(found -> holder + ", " + titleOf(found.scheme()))
+                .map(found -> holder + ", " + town.schemes().titleOf(found.scheme()))
                 .orElse(holder);
-    }
-
-    private String titleOf(Scheme scheme) {
-        return town.schemes().find(scheme).map(view -> view.offer().title()).orElse(scheme.name());
     }
 
     private static void noteMoves(List<Adoption<Household>> adoptions, List<Note> notes) {
@@ -146,11 +143,15 @@ record FamilyNotes(Town town) {
 
     private void noteCorrections(Content order, List<Note> notes) {
         List<Correct> calls = order.calls(Correct.class);
+        boolean isOpen = !order.summary().state().hasEnded();
         if (calls.size() > MAX_SINGLE) {
             count(notes, "families.corrections", calls);
+            long raised = isOpen ? calls.stream().mapToLong(this::riseOf).sum() : 0;
+            if (raised > 0) {
+                notes.add(Note.warning("families.raisesInAll", "cents", raised));
+            }
             return;
         }
-        boolean isOpen = !order.summary().state().hasEnded();
         for (Correct call : calls) {
             town.kit().query(new RightOf(call.right())).ifPresent(right -> {
                 long after = Grants.centsOf(town.schemes().get(right.scheme()), call.granted());
@@ -166,6 +167,13 @@ record FamilyNotes(Town town) {
                 }
             });
         }
+    }
+
+    /** In cents; 0 for a call that lowers a right. */
+    private long riseOf(Correct call) {
+        Right right = town.right(call.right());
+        long after = Grants.centsOf(town.schemes().get(right.scheme()), call.granted());
+        return Math.max(0, after - right.budget().granted().units());
     }
 
     private void noteReversal(PaymentId id, Optional<Quantity> amount, List<Note> notes) {

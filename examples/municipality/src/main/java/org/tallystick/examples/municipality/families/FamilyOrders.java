@@ -2,15 +2,10 @@ package org.tallystick.examples.municipality.families;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.tallystick.application.Clerk;
-import org.tallystick.application.DossierContract.Adopt;
-import org.tallystick.application.DossierContract.Discard;
-import org.tallystick.application.DossierContract.NoDraft;
-import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 
 /** The kinds of order about families. */
 final class FamilyOrders {
@@ -50,21 +45,9 @@ final class FamilyOrders {
 
     /** All kinds have the same notes, so that the name of an order can hide nothing. */
     private OrderKind kind(String name, FamilyNotes notes) {
-        OrderKind kind = Town.orderKind(name).notes(notes::of).onEnded(FamilyOrders::discardDrafts);
+        OrderKind kind = Town.orderKind(name).notes(notes::of).onEnded(Versions::discardUnadopted);
         all.add(kind);
         return kind;
-    }
-
-    /** A draft that no order will adopt must not show as waiting, nor hold its BSNs. */
-    private static void discardDrafts(Content order, Clerk clerk) {
-        if (order.summary().done() < order.summary().steps()) {
-            Set<Adopt> adopted = Set.copyOf(order.carriedOut(Adopt.class));
-            List<Discard> discards = order.calls(Adopt.class).stream()
-                    .filter(call -> !adopted.contains(call))
-                    .map(call -> new Discard(call.version()))
-                    .toList();
-            clerk.callEach(discards, NoDraft.class);
-        }
     }
 
     List<OrderKind> all() {

@@ -3,14 +3,8 @@ package org.tallystick.examples.municipality.families;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.application.DossierContract.DossierId;
-import org.tallystick.application.DossierContract.StatusOf;
-import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.Orders.Content;
-import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.bank.Iban;
 import org.tallystick.application.lists.CellValues;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
@@ -23,6 +17,7 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyView;
 import org.tallystick.examples.municipality.families.FamilyOperations.FoundFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
@@ -110,17 +105,7 @@ record FamilyViews(Town town) {
     List<VersionView> history(Hash id) {
         return town.dossiers().history(id, Household.class).stream()
                 .limit(MAX_VERSIONS)
-                .map(version -> new VersionView(version.number(), version.at(), adoptedBy(town, version)))
+                .map(version -> new VersionView(version.number(), version.at(), Versions.adoptedBy(town, version)))
                 .toList();
-    }
-
-    /** The order that made a version current. */
-    static Optional<Summary> adoptedBy(Town town, Version<?> version) {
-        VersionId id = new VersionId(new DossierId(town.kit().responsible(), version.id()), version.number());
-        return town.kit()
-                .query(new StatusOf(id))
-                .flatMap(status -> status.stored().adoptedBy())
-                .flatMap(town.kit().orders()::find)
-                .map(Content::summary);
     }
 }

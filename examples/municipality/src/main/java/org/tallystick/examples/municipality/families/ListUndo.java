@@ -19,7 +19,6 @@ import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
-import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Beneficiary;
@@ -37,8 +36,12 @@ import org.tallystick.model.Amount;
  */
 final class ListUndo {
     private final Town town;
+
+    /** The rights that another order has raised after the list did, also from nothing. */
+    private final Set<AccountId> raisedSince;
+
     private final Map<AccountId, List<Call<?>>> lowerings = new LinkedHashMap<>();
-    private final Set<AccountId> empty = new HashSet<>();
+    private final Set<AccountId> emptied = new HashSet<>();
     private final List<Edit<Household>> edits = new ArrayList<>();
     private final List<List<AccountId>> rightsOfEdits = new ArrayList<>();
     private final List<Remnant> remnants = new ArrayList<>();
@@ -46,23 +49,27 @@ final class ListUndo {
 
     ListUndo(Town town, Content list) {
         this.town = town;
-        list.carriedOut(Issue.class).forEach(call -> lower(call.right(), call.amount()));
-        list.carriedOut(Correct.class).forEach(call -> lower(call.right(), call.granted()));
+        this.raisedSince = list.summary()
+                .approver()
+                .map(approval -> new RightLists(town).raisedTwiceSince(approval.at()))
+                .orElse(Set.of());
+        list.carriedOut(Issue.class).forEach(call -> lower(call.right()));
+        list.carriedOut(Correct.class).forEach(call -> lower(call.right()));
         list.adoptions(Household.class).forEach(this::setBack);
     }
 
-    private void lower(AccountId id, Quantity listed) {
+    private void lower(AccountId id) {
         Right right = town.right(id);
         SchemeView view = town.schemes().get(right.scheme());
         long granted = right.budget().granted().units();
         long left = Math.min(granted, right.budget().left().units());
         if (granted == 0) {
-            empty.add(id);
-        } else if (view.hasEnded() || granted > Grants.centsOf(view, listed)) {
+            emptied.add(id);
+        } else if (view.hasEnded() || raisedSince.contains(id)) {
             remain(id, view.hasEnded() ? Hindrance.ENDED : Hindrance.RAISED, granted);
         } else {
             if (left == granted) {
-                empty.add(id);
+                emptied.add(id);
             } else {
                 remain(id, Hindrance.SPENT, granted - left);
             }
@@ -117,7 +124,7 @@ final class ListUndo {
             if (was.isPresent()) {
                 Member old = was.get();
                 members.add(new Member(old.bsn(), old.name(), old.born(), old.self(), old.salt(), member.schemes()));
-            } else if (!empty.containsAll(member.rights())) {
+            } else if (!emptied.containsAll(member.rights())) {
                 members.add(member);
             }
         }

@@ -36,7 +36,7 @@ import org.tallystick.model.Amount;
 /** Grants, corrects, blocks and unblocks single rights, and reverses their payments. */
 record RightEdits(Town town, FamilyOrders orders) {
     Draft grant(GrantRight wish, WriteRequest request) {
-        Version<Household> version = FamilyEdits.changeable(town, wish.id());
+        Version<Household> version = town.households().changeable(wish.id());
         Member member = HouseholdSteps.member(version.value(), wish.bsn());
         SchemeView view = Grants.running(town, List.of(wish.scheme())).get(0);
         Entitled entitled = new TownRegister(town).entitled(member, view.scheme());
@@ -86,7 +86,7 @@ record RightEdits(Town town, FamilyOrders orders) {
     }
 
     Draft unblock(LiftBlock wish, WriteRequest request) {
-        FamilyEdits.changeable(town, ownerOf(wish.right()).household().id());
+        town.households().changeable(ownerOf(wish.right()).household().id());
         Operation.require(town.right(wish.right()).blocked(), "NothingToDo");
         return request.prepare(orders.unblocking, Step.of(new UnblockRight(wish.right())));
     }

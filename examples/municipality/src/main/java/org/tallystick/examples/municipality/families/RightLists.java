@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.Call;
@@ -31,7 +32,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Reads from the projection what belongs to one right. Each query uses an index on the right. */
+/** Reads from the projection what belongs to one right. Each query for one right uses an index on it. */
 record RightLists(Town town) {
     private static final int PAGE = 50;
 
@@ -47,6 +48,13 @@ record RightLists(Town town) {
                                 new Quantity(Measure.valueOf(row.getString(2)), Amount.of(row.getLong(3))),
                                 Ground.valueOf(row.getString(4))),
                         right);
+    }
+
+    /** The rights that have been granted or raised more than once since a moment. One query for all. */
+    Set<AccountId> raisedTwiceSince(Instant time) {
+        String sql = "select right_ from ledger_entitlement_granted_events"
+                + " where block_time >= ? and granted_units > before_units group by right_ having count(*) > 1";
+        return Set.copyOf(town.kit().lists().select(sql, row -> AccountId.fromHex(row.getString(1)), time));
     }
 
     RightStory story(RightHistory asked) {

@@ -20,6 +20,7 @@ import org.tallystick.examples.municipality.Handset.Tenure;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.holder.HolderOperations.AccountChange;
 import org.tallystick.examples.municipality.holder.HolderOperations.OwnHistory;
 import org.tallystick.examples.municipality.holder.HolderOperations.OwnPaper;
@@ -115,7 +116,7 @@ record HolderHistory(Town town, Handsets handsets) {
             Optional<String> before =
                     index + 1 < versions.size() ? ibanOf(versions.get(index + 1).value()) : Optional.empty();
             if (!ibanOf(version.value()).equals(before)) {
-                changes.add(new AccountChange(version.at(), ibanEnd(version.value())));
+                changes.add(new AccountChange(Versions.countsSince(town, version), ibanEnd(version.value())));
             }
         }
         return changes;

@@ -94,6 +94,7 @@ final class PaperOrders {
                 whose.member().rights().containsAll(rights)
                         && Set.copyOf(rights).size() == rights.size(),
                 "BadPaperKey");
+        requireNoCardAwaited(whose.member().rights());
         Map<AccountId, Card> earlier = register.workingPinCards(whose.member().rights());
         List<Call<?>> calls = new ArrayList<>();
         earlier.keySet().forEach(card -> calls.add(new BlockCard(card)));
@@ -108,6 +109,14 @@ final class PaperOrders {
             calls.add(new IssueCard(share.key(), share.value(), share.daily(), new PinDesk(town).account()));
         }
         return request.prepare(cards, new Step(calls));
+    }
+
+    /** An order blocks only the cards that exist when it is prepared, so a second one would leave a person with two. */
+    private void requireNoCardAwaited(List<AccountId> rights) {
+        boolean isAwaited = town.kit().orders().open(cards).stream()
+                .flatMap(order -> register.loadsOf(order).stream())
+                .anyMatch(load -> rights.contains(load.right()));
+        Operation.require(!isAwaited, "CardAwaited");
     }
 
     Draft topUp(TopUpCard wish, WriteRequest request) {

@@ -1,13 +1,11 @@
 package org.tallystick.examples.municipality.payouts;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Secrets;
@@ -17,6 +15,7 @@ import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.application.bank.Reconciliation.Booking;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -89,14 +88,7 @@ public final class BankDossiers {
 
     /** All current versions that have a value, however many they are. */
     static <T> List<Version<T>> all(Town town, Index<T> index, Object value) {
-        List<Version<T>> found = new ArrayList<>();
-        Optional<Long> next = Optional.of(0L);
-        while (next.isPresent()) {
-            Page<T> page = town.dossiers().lookup(index, value, next.get(), Dossiers.MAX_PAGE);
-            found.addAll(page.versions());
-            next = page.next();
-        }
-        return found;
+        return Versions.onEveryPage(after -> town.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE));
     }
 
     /** The officer who has filed a version, and when. */

@@ -112,7 +112,7 @@ final class BankIntake {
         named.addAll(reading.named());
 
         evidence.keep(file, statements, named, request);
-        List<Version<BankTask>> tasks = new BankTasks(town).raise(reading.tasks(), request);
+        List<Version<BankTask>> tasks = new BankTasks(town).raise(upload, reading.tasks(), request);
         record(upload, reading, request);
         List<Edit<ConfirmedDebits>> confirmations = new DebitWitnesses(town)
                 .confirmations(reading.repeated(), request.staff().orElseThrow().person());

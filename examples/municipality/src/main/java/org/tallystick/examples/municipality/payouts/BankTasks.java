@@ -61,9 +61,14 @@ record BankTasks(Town town) {
                 .collect(Collectors.toSet());
     }
 
-    /** Files those that were never filed, and returns all that are open. */
-    List<Version<BankTask>> raise(Map<Hash, BankTask> tasks, Clerk clerk) {
-        List<Version<BankTask>> open = new ArrayList<>();
+    /**
+     * Files those that were never filed, and returns all that are open. A file that is read again no longer gives the task of a
+     * return, whose booking is known by then, so those that it gave before are added.
+     */
+    List<Version<BankTask>> raise(Hash upload, Map<Hash, BankTask> tasks, Clerk clerk) {
+        List<Version<BankTask>> open = open().stream()
+                .filter(task -> task.value().upload().equals(upload) && !tasks.containsKey(task.id()))
+                .collect(Collectors.toCollection(ArrayList::new));
         List<Edit<BankTask>> fresh = new ArrayList<>();
         tasks.forEach((id, task) -> town.dossiers()
                 .find(id, BankTask.class)

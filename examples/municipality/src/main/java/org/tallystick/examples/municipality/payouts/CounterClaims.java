@@ -129,6 +129,6 @@ final class CounterClaims {
     private Note about(String key, Payee payee, long cents) {
         Recipients recipients = new Recipients(town);
         Creditor creditor = recipients.creditor(payee.account(), recipients.present(payee.account()));
-        return PayoutNotes.about(key, payee, creditor, recipients.title(payee.scheme()), cents);
+        return PayoutNotes.about(key, payee, creditor, town.schemes().titleOf(payee.scheme()), cents);
     }
 }

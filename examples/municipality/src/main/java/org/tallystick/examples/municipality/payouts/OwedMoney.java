@@ -78,7 +78,7 @@ final class OwedMoney {
         Optional<Recipient> recipient = recipients.present(payee.account());
         Owed owed = new Owed(
                 payee,
-                recipients.title(payee.scheme()),
+                town.schemes().titleOf(payee.scheme()),
                 recipients.creditor(payee.account(), recipient),
                 balance.payable().units(),
                 balance.repayable().units(),

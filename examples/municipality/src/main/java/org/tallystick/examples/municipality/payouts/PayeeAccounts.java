@@ -20,6 +20,7 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.payouts.OwedMoney.Debt;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnMoney;
@@ -32,7 +33,8 @@ final class PayeeAccounts {
     private static final int MAX_PAYOUTS = 100;
 
     private final Town town;
-    private final OrderKind changing = Town.orderKind("change-family-account").notes(this::notes);
+    private final OrderKind changing =
+            Town.orderKind("change-family-account").notes(this::notes).onEnded(Versions::discardUnadopted);
 
     PayeeAccounts(Town town) {
         this.town = town;
@@ -48,7 +50,7 @@ final class PayeeAccounts {
         });
         String iban = new Iban(wish.iban()).value();
         String holder = TypedText.required(wish.holder(), MAX_HOLDER);
-        Version<Household> current = town.dossiers().get(wish.household(), Household.class);
+        Version<Household> current = town.households().changeable(wish.household());
         Household family = current.value();
         Optional<BankAccount> account = Optional.of(
                 family.account().map(old -> old.changedTo(holder, iban)).orElseGet(() -> BankAccount.of(holder, iban)));

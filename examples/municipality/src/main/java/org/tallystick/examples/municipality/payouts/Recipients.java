@@ -14,11 +14,8 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PayOut;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.Offer;
-import org.tallystick.examples.municipality.Offers;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Caution;
@@ -82,10 +79,6 @@ final class Recipients {
         return recipient.map(Recipient::creditor).orElseGet(() -> new Creditor(isShop(account), "", "", ""));
     }
 
-    String title(Scheme scheme) {
-        return town.kit().query(new Offers.OfferOf(scheme)).map(Offer::title).orElse(scheme.name());
-    }
-
     /** A payout without cautions. */
     PayoutRow row(Line line) {
         return row(line, pinned(line), List.of());
@@ -120,7 +113,7 @@ final class Recipients {
         Payee payee = line.id().payee();
         return new PayoutRow(
                 line.id(),
-                title(payee.scheme()),
+                town.schemes().titleOf(payee.scheme()),
                 BankReferences.of(town).reference(line.id()),
                 creditor(payee.account(), pinned),
                 line.cents(),

@@ -63,11 +63,15 @@ final class SchemeOrders {
         return new NewScheme(scheme, request.prepare(creating, steps));
     }
 
+    /** A shop whose details change meanwhile is left out: it may have another trade, or a successor. */
     private List<Step> admissions(Scheme scheme, Trade trade) {
         return town.dossiers().lookup(Business.BY_TRADE, trade).stream()
-                .map(shop -> new AccountId(shop.id()))
-                .filter(shop -> !town.kit().query(new ShopOf(town.id(), shop)).suspended())
-                .map(shop -> Step.of(new Admit(scheme, shop, List.of(trade.product()))))
+                .filter(shop -> !town.kit()
+                        .query(new ShopOf(town.id(), new AccountId(shop.id())))
+                        .suspended())
+                .map(shop -> Step.of(
+                        town.dossiers().whileCurrent(shop),
+                        new Admit(scheme, new AccountId(shop.id()), List.of(trade.product()))))
                 .toList();
     }
 
@@ -121,8 +125,8 @@ final class SchemeOrders {
     private List<Note> notesOfState(Content order) {
         return order.calls(SetState.class).stream()
                 .map(call -> call.state() == State.CLOSED
-                        ? Note.warning("schemes.closes", "title", titleOf(call.scheme()))
-                        : Note.of("schemes.resumes", "title", titleOf(call.scheme())))
+                        ? Note.warning("schemes.closes", "title", town.schemes().titleOf(call.scheme()))
+                        : Note.of("schemes.resumes", "title", town.schemes().titleOf(call.scheme())))
                 .toList();
     }
 
@@ -130,7 +134,7 @@ final class SchemeOrders {
     private List<Note> notesOfTerms(Content order) {
         List<Note> notes = new ArrayList<>();
         for (SetScheme call : order.calls(SetScheme.class)) {
-            notes.add(termsNote("schemes.extended", titleOf(call.scheme()), call.terms()));
+            notes.add(termsNote("schemes.extended", town.schemes().titleOf(call.scheme()), call.terms()));
             town.schemes()
                     .find(call.scheme())
                     .filter(view -> !order.summary().state().hasEnded())
@@ -151,9 +155,5 @@ final class SchemeOrders {
                 Town.day(terms.from()).toString(),
                 "lastDay",
                 Town.day(terms.until().minusMillis(1)).toString());
-    }
-
-    private String titleOf(Scheme scheme) {
-        return town.schemes().find(scheme).map(view -> view.offer().title()).orElse(scheme.name());
     }
 }

@@ -92,8 +92,11 @@ record ShopNotes(Town town) {
     }
 
     private Note inScheme(String key, AccountId shop, Scheme scheme) {
-        String title =
-                town.schemes().find(scheme).map(view -> view.offer().title()).orElse(scheme.name());
-        return Note.of(key, "name", ShopRegister.nameOf(town, shop), "title", title);
+        return Note.of(
+                key,
+                "name",
+                ShopRegister.nameOf(town, shop),
+                "title",
+                town.schemes().titleOf(scheme));
     }
 }

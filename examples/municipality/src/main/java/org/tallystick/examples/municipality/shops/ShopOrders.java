@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Adoption;
-import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
@@ -24,6 +22,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
@@ -48,7 +47,7 @@ final class ShopOrders {
         admitting = Town.orderKind("admit-shop").notes(notes::of);
         dismissing = Town.orderKind("dismiss-shop").notes(notes::of);
         reinstating = Town.orderKind("reinstate-shop").notes(notes::of);
-        changing = Town.orderKind("change-shop").notes(notes::of).onEnded(ShopOrders::discardRest);
+        changing = Town.orderKind("change-shop").notes(notes::of).onEnded(Versions::discardUnadopted);
         erasing = Town.orderKind("erase-registration").notes(notes::ofErasure);
     }
 
@@ -132,13 +131,6 @@ final class ShopOrders {
             }
         }
         return request.prepare(changing, steps);
-    }
-
-    private static void discardRest(Content order, Clerk clerk) {
-        order.adoptions(Business.class).stream()
-                .map(Adoption::after)
-                .filter(draft -> draft.stage() == Stage.DRAFT)
-                .forEach(clerk::discard);
     }
 
     /** It is turned down first, so that no order can admit what another erases. */

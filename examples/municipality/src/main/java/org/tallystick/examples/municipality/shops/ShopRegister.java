@@ -1,17 +1,14 @@
 package org.tallystick.examples.municipality.shops;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.Orders.Content;
-import org.tallystick.application.Orders.Summary;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.AccountId;
 
 /** Finds shops and registrations. Methods block. */
@@ -20,25 +17,14 @@ final class ShopRegister {
 
     /** All admitted shops. */
     static List<Version<Business>> all(Town town) {
-        return everyPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
+        return Versions.onEveryPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
     }
 
     /** The registrations that wait, the oldest first. */
     static List<Version<Business>> registrations(Town town) {
-        return everyPage(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
+        return Versions.onEveryPage(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
                 .filter(draft -> town.shop(new AccountId(draft.id())).isEmpty())
                 .toList();
-    }
-
-    private static List<Version<Business>> everyPage(LongFunction<Dossiers.Page<Business>> pages) {
-        List<Version<Business>> found = new ArrayList<>();
-        Optional<Long> next = Optional.of(0L);
-        while (next.isPresent()) {
-            Dossiers.Page<Business> page = pages.apply(next.get());
-            found.addAll(page.versions());
-            next = page.next();
-        }
-        return found;
     }
 
     /** The registration of an account that is no shop yet, if it waits. */
@@ -60,17 +46,6 @@ final class ShopRegister {
                 .query(new DossierContract.HeadOf(idOf(town, account)))
                 .map(DossierContract.DossierHead::filed)
                 .orElse(0);
-    }
-
-    /** The order that has adopted a version. */
-    static Optional<Summary> orderOf(Town town, Version<Business> version) {
-        DossierContract.VersionId id =
-                new DossierContract.VersionId(idOf(town, new AccountId(version.id())), version.number());
-        return town.kit()
-                .query(new DossierContract.StatusOf(id))
-                .flatMap(status -> status.stored().adoptedBy())
-                .flatMap(town.kit().orders()::find)
-                .map(Content::summary);
     }
 
     private static DossierContract.DossierId idOf(Town town, AccountId account) {

@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.shops;
 
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,8 +8,6 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.SignedBy;
-import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
@@ -18,6 +15,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.shops.ShopOperations.ListShops;
 import org.tallystick.examples.municipality.shops.ShopOperations.ListedShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.Place;
@@ -82,12 +80,10 @@ record ShopViews(Town town, ShopOrders orders) {
         boolean isStaff = Town.STAFF.accepts(town.kit(), request.caller());
         Operation.require(isStaff || asked.shop().equals(request.caller()), "NotAllowed");
         return town.dossiers().history(asked.shop().hash(), Business.class).stream()
-                .map(version -> {
-                    Optional<Summary> order = ShopRegister.orderOf(town, version);
-                    Instant at =
-                            order.flatMap(Summary::approver).map(SignedBy::at).orElse(version.at());
-                    return new ShopEdition(version.value(), at, order.filter(known -> isStaff));
-                })
+                .map(version -> new ShopEdition(
+                        version.value(),
+                        Versions.countsSince(town, version),
+                        isStaff ? Versions.adoptedBy(town, version) : Optional.empty()))
                 .toList();
     }
 

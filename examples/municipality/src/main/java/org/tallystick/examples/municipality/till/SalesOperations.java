@@ -65,7 +65,7 @@ public final class SalesOperations {
         SALE,
         /** The shop or the town has refunded a sale. */
         REFUND,
-        /** The town has ordered a transfer. */
+        /** The town has ordered a transfer, or the bank has made one that it had rejected. */
         PAYOUT,
         /** The bank has rejected or returned that. */
         PAYOUT_FAILED,

@@ -34,6 +34,12 @@ record ShopMovements(Town town) {
     private static final String WITH_PAYMENT =
             " e join ledger_entitlement_payments p on p.source = e.payment_source and p.number = e.payment_number";
 
+    /** The bank has paid what was booked as rejected, which takes the amount from the balance a second time. */
+    private static final String DEBITED_AFTER_ALL = """
+            (e.payout_settlement = 'DEBITED' and exists (select 1 from ledger_entitlement_paid_out_events r
+              where r.id_payee_account = e.id_payee_account and r.id_payee_scheme_name = e.id_payee_scheme_name
+                and r.id_period = e.id_period and r.payout_settlement = 'REJECTED'))""";
+
     private static final List<Source> SOURCES = List.of(
             new Source(
                     "'SALE'",
@@ -52,7 +58,8 @@ record ShopMovements(Town town) {
                     "-e.amount_units * s.terms_rules_price"),
             new Source(
                     "'PAYOUT'",
-                    "ledger_entitlement_paid_out_events e where e.payout_settlement = 'ORDERED' and",
+                    "ledger_entitlement_paid_out_events e where (e.payout_settlement = 'ORDERED' or "
+                            + DEBITED_AFTER_ALL + ") and",
                     "e.id_payee_account",
                     "e.id_payee_scheme_name",
                     "e.id_period",
@@ -108,19 +115,13 @@ record ShopMovements(Town town) {
                 .map(row -> new Movement(
                         row.at(),
                         MovementKind.valueOf(row.kind().strip()),
-                        titles.computeIfAbsent(row.scheme(), this::titleOf),
+                        titles.computeIfAbsent(
+                                row.scheme(), name -> town.schemes().titleOf(new Scheme(name))),
                         row.number(),
                         row.cents()))
                 .toList();
         return new MovementsPage(
                 opening, movements, rows.size() > PAGE ? Optional.of(wish.skip() + PAGE) : Optional.empty());
-    }
-
-    private String titleOf(String scheme) {
-        return town.schemes()
-                .find(new Scheme(scheme))
-                .map(view -> view.offer().title())
-                .orElse(scheme);
     }
 
     private static Object[] arguments(AccountId shop, Instant from, Instant until) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.api.RevertedException;
@@ -28,30 +29,33 @@ import org.tallystick.model.Receipt;
 import org.tallystick.projection.BenchTables;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.PlainBench;
 
 /** The town's contracts on a {@link ContractBench}, with the events that its lists need. Reverts are thrown as a node throws them. */
 public final class BenchLedger implements BenchTables.Origin {
-    private static final List<Contract<?>> OWN = new TownApplication().contracts();
+    private static final List<Contract<?>> OWN = Stream.concat(
+                    new TownApplication().contracts().stream(), Stream.of(new MembersContract()))
+            .toList();
     private static final List<ContractCodec> CODECS = Stream.<Contract<?>>concat(
-                    OWN.stream(), Stream.of(new ApprovalsContract(), new AttachmentsContract(), new MembersContract()))
+                    OWN.stream(), Stream.of(new ApprovalsContract(), new AttachmentsContract()))
             .map(contract -> contract.asRecords().orElseThrow().codec())
             .toList();
+    private static final Map<String, SchemaDecoder> SCHEMAS = CODECS.stream()
+            .collect(Collectors.toMap(codec -> codec.id().name(), codec -> new SchemaDecoder(codec.schema())));
 
-    private final ContractBench bench = new ContractBench(
-            Stream.concat(OWN.stream(), Stream.of(new MembersContract())).toArray(Contract<?>[]::new));
+    private final ContractBench bench = PlainBench.of(OWN);
     private final List<LoggedEvent> events = new ArrayList<>();
     private long numbers;
 
     /** Something that a contract may revert. */
-    public interface Attempt<R> {
-        /** Its answer. */
+    private interface Attempt<R> {
         R run() throws ContractRevert;
     }
 
     private record LoggedEvent(String contract, String name, Row row) {}
 
     /** The answer, or a {@link RevertedException}. */
-    public static <R> R unchecked(Attempt<R> attempt) {
+    private static <R> R unchecked(Attempt<R> attempt) {
         try {
             return attempt.run();
         } catch (ContractRevert e) {
@@ -119,11 +123,7 @@ public final class BenchLedger implements BenchTables.Origin {
 
     @Override
     public SchemaDecoder schemaOf(String contract) {
-        return CODECS.stream()
-                .filter(codec -> codec.id().name().equals(contract))
-                .map(codec -> new SchemaDecoder(codec.schema()))
-                .findFirst()
-                .orElseThrow();
+        return SCHEMAS.get(contract);
     }
 
     /** The bench does not know when an entry changed, so all have the height 0. */

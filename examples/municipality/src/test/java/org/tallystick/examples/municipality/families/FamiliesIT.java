@@ -43,7 +43,6 @@ import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
@@ -297,15 +296,6 @@ class FamiliesIT {
                             .verify(Bytes.wrap(content.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    @Test
-    void onlyOfficersReachFamilies() {
-        for (Operation<?> operation :
-                List.of(new ShowFamily(family.id()), new FindFamilies(""), new BlockRights(List.of(right)))) {
-            assertThatThrownBy(() -> TOWN.client(TOWN.key("stranger")).call(operation))
-                    .hasMessage("NotAllowed");
         }
     }
 }

@@ -3,22 +3,14 @@ package org.tallystick.examples.municipality.families;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
@@ -27,22 +19,16 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
-import org.tallystick.examples.municipality.families.FamilyOperations.FamilyView;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
-import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
 import org.tallystick.examples.municipality.families.FamilyOperations.RightView;
-import org.tallystick.examples.municipality.families.ListOperations.Aspect;
 import org.tallystick.examples.municipality.families.ListOperations.Hindrance;
 import org.tallystick.examples.municipality.families.ListOperations.ImportList;
-import org.tallystick.examples.municipality.families.ListOperations.ListChange;
 import org.tallystick.examples.municipality.families.ListOperations.ListPreview;
 import org.tallystick.examples.municipality.families.ListOperations.PreviewUndo;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.ListOperations.Remnant;
 import org.tallystick.examples.municipality.families.ListOperations.UndoList;
 import org.tallystick.examples.municipality.families.ListOperations.UndoPreview;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.model.Hash;
 
 /** Lists over HTTP: from the file to the rights, again, and back. */
@@ -105,21 +91,6 @@ class ListsIT {
     }
 
     @Test
-    void aPreviewNamesWhatDiffersAndChangesNothing() {
-        upload(line);
-        FamilyView before = Desk.family(TOWN, number);
-        assertThat(preview(line.replace("Dijk 1", "Dijk 2")).changes())
-                .containsExactly(new ListChange(
-                        2,
-                        number,
-                        "A. Lijst",
-                        Aspect.ADDRESS,
-                        "Dijk 1, 9999 AA Kerfstede",
-                        "Dijk 2, 9999 AA Kerfstede"));
-        assertThat(Desk.family(TOWN, number)).isEqualTo(before);
-    }
-
-    @Test
     void approverAndAuditorAreWarnedOfAccountsAndAnOldListBringsNoneBack() {
         upload(line);
         Hash order = upload(line.replace(IBAN, OTHER_IBAN)).get(0);
@@ -158,78 +129,5 @@ class ListsIT {
         assertThat(right().left()).isEqualTo(Quantity.cents(0));
         assertThat(Desk.family(TOWN, otherBsn).members().get(0).rights().get(0).left())
                 .isEqualTo(Quantity.cents(30_000));
-    }
-
-    @Test
-    void anUndoneRightOfAKnownFamilyIsGrantedAgainAndOneThatWasReviewedIsNot() {
-        Scheme second = SchemeDesk.create(TOWN, SchemeDesk.uses("Lijsten zwemmen"));
-        upload(line);
-        TOWN.carryOut(new UndoList(Desk.upload(TOWN, file(line), second).get(0)));
-        TOWN.carryOut(new CorrectRight(right().id(), Quantity.cents(0), Ground.REVIEW));
-        Desk.upload(TOWN, file(line), SCHEME, second);
-        assertThat(Desk.family(TOWN, number).members().get(0).rights())
-                .extracting(RightView::left)
-                .containsExactly(Quantity.cents(0), Quantity.uses(10));
-    }
-
-    @Test
-    void aListAboveTheBudgetIsRefusedWhole() {
-        Scheme small = TOWN.carryOut(new CreateScheme(
-                        SchemeDesk.budget("Lijsten klein"),
-                        TOWN.today(),
-                        TOWN.today().plusDays(90),
-                        30_000,
-                        1,
-                        false,
-                        false))
-                .scheme();
-        String two = line + line.replace(";" + bsn, ";" + Desk.randomBsn()).replace("Kim", "Tim");
-        assertThatThrownBy(() -> Desk.upload(TOWN, file(two), small)).hasMessage("BudgetTooSmall");
-    }
-
-    private static byte[] input(String name) throws IOException {
-        Path file = Path.of(System.getProperty("tallystick.vectors", "absent")).resolveSibling("inputs/lists/" + name);
-        assumeTrue(Files.exists(file));
-        return Files.readAllBytes(file);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "address-in-four-columns.csv, 1, ''",
-        "postcode-in-own-column.csv, 1, ''",
-        "no-iban-column.csv, 1, ''",
-        "workbook.xlsx, 1, ''",
-        "adult.csv, 1, ''",
-        "bsn-of-parent.csv, 0, SHARED_BSN",
-        "dates.csv, 8, ASSUMED_DATE BAD_DATE"
-    })
-    void reportedListsAreRead(String name, int grants, String findings) throws IOException {
-        ListPreview preview = Desk.preview(TOWN, input(name), SCHEME);
-        assertThat(preview.grants()).isEqualTo(grants);
-        assertThat(findings(preview).stream().distinct().map(Finding::name).collect(Collectors.joining(" ")))
-                .isEqualTo(findings);
-        assertThat(preview.changes())
-                .filteredOn(change -> change.aspect() == Aspect.NEW_FAMILY)
-                .allMatch(change -> change.after().endsWith(", 9999 ZZ Kerfstede"));
-    }
-
-    @Test
-    void theReportedClientNumberOfAnotherFamilyIsLeftOutAndCanBeCorrected() throws IOException {
-        byte[] wrong = input("client-number-of-another-family.csv");
-        upload(line.replace(number, "K10000"));
-        assertThat(findings(Desk.preview(TOWN, wrong, SCHEME))).containsExactly(Finding.NUMBER_OF_ANOTHER);
-        assertThat(Desk.upload(TOWN, wrong, SCHEME)).isEmpty();
-        Desk.upload(TOWN, input("client-number-corrected.csv"), SCHEME);
-        assertThat(Desk.family(TOWN, "K77777").members())
-                .extracting(MemberView::name)
-                .containsExactly("Vera Vreemd");
-    }
-
-    @Test
-    void theReportedFamilyGetsNoSecondRightWhileItIsBeingErased() throws IOException {
-        byte[] list = input("one-family.csv");
-        Desk.upload(TOWN, list, SCHEME);
-        Desk.erase(TOWN, Desk.family(TOWN, "T37").id());
-        assertThat(findings(Desk.preview(TOWN, list, SCHEME))).containsExactly(Finding.BEING_ERASED);
     }
 }

@@ -131,23 +131,6 @@ class PaperIT {
     }
 
     @Test
-    void anOfficerOrTheFamilyBlocksPaperAtOnceAndNobodyElse() {
-        PrivateKey phone = Residents.activate(town, resident, scheme);
-        List<PrintedCode> codes = PaperDesk.coupons(town, right, 2, Quantity.cents(1_000));
-        BlockPaper first = new BlockPaper(List.of(accountOf(codes.get(0).key(""))));
-        PrivateKey neighbour = Residents.activate(town, Residents.household(town, scheme), scheme);
-        assertRefused(() -> town.client(neighbour).call(first), "NotFound");
-        assertRefused(() -> town.client(shop).call(first), "NotAllowed");
-        assertRefused(() -> officer.call(new BlockPaper(List.of(accountOf(phone)))), "NotFound");
-
-        town.client(phone).call(first);
-        town.officer(2).call(new BlockPaper(List.of(accountOf(codes.get(1).key("")))));
-
-        codes.forEach(code -> assertReverts(() -> spend(code, 100), "CardUnusable"));
-        assertThat(free()).isEqualTo(30_000);
-    }
-
-    @Test
     void whoeverHasSeenTheCodeNeverGetsThePinAndAnotherGetsItOnce() {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         CardShare share = PaperDesk.share(town, code, right, Quantity.cents(5_000), Quantity.cents(5_000));

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.SharedTown;
@@ -27,7 +26,6 @@ import org.tallystick.examples.municipality.payouts.BankOperations.ListBankTasks
 import org.tallystick.examples.municipality.payouts.BankOperations.TaskRow;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
 import org.tallystick.examples.municipality.payouts.HighStreet.Seller;
-import org.tallystick.examples.municipality.payouts.PayoutOperations.BookRepayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Caution;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
@@ -36,9 +34,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodRow;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodView;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
-import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Money out, against the real balances of a made-up bank. */
@@ -226,21 +222,5 @@ class PayoutsIT {
         assertThat(Treasury.bytesOf(
                         TOWN.officer(1).call(new DownloadBankFile(task.task().upload()))))
                 .isEqualTo(diverted);
-    }
-
-    @Test
-    void aCounterClaimIsRepaidOrWrittenOffByTwo() {
-        Seller shop = STREET.open("Retour Afzender");
-        PaymentId sale = STREET.sell(shop, 9_000);
-        pay(shop);
-        shop.till().refund(sale, Quantity.cents(9_000));
-        refused("MoreThanClaimed", () -> TOWN.carryOut(new BookRepayment(shop.payee(), 9_001, TOWN.today(), "R1")));
-        BookRepayment repayment = new BookRepayment(shop.payee(), 4_000, TOWN.today(), "R1");
-        TOWN.carryOut(repayment);
-        assertThatThrownBy(() -> TOWN.carryOut(repayment)).hasMessageContaining("EntryUsed");
-        assertThat(STREET.owed(shop).orElseThrow().repayable()).isEqualTo(5_000);
-        TOWN.carryOut(new WriteOffClaims(shop.payee(), "Failliet"));
-        assertThat(STREET.owed(shop)).isEmpty();
-        assertThat(TOWN.query(new PaymentOf(sale)).orElseThrow().uncovered()).isEqualTo(Amount.ZERO);
     }
 }

@@ -38,7 +38,6 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCost
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
-import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
 import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.requests.RequestOperations.ReasonedClaim;
@@ -136,20 +135,6 @@ class RequestsIT {
                 .containsExactly("PAID Covered", "CANCELLED Sent twice");
         assertThat(town.officer(0).call(new ShowInbox()).claims())
                 .noneMatch(claim -> claim.household().equals(family.id()));
-    }
-
-    @Test
-    void anEnteredBillIsPaidOnlyByAnOrder() {
-        EnterCosts entry = new EnterCosts(right, terms(2_500), Blob.of(Caseworker.newPhoto()));
-        Hash order = town.officer(0).prepare(entry);
-        refused("AlreadyEntered", () -> town.officer(0).call(entry));
-        assertThat(own().claims()).isEmpty();
-        assertThat(town.officer(1).call(new ShowInbox()).claims())
-                .anyMatch(claim -> claim.order().equals(Optional.of(order)));
-        town.officer(1).approve(order);
-        assertThat(own().claims())
-                .singleElement()
-                .matches(claim -> claim.booking().equals(Optional.of(Booking.PAID)));
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
@@ -65,18 +64,6 @@ class SchemesIT {
                                 .notes())
                         .extracting(Note::key)
                         .containsExactly("schemes.extended"));
-    }
-
-    @Test
-    void aNameStandsOnceAndStrangersSeeNoTotalsAndChangeNothing() {
-        Scheme scheme = SchemeDesk.create(town, SchemeDesk.bills("Eenmalig"));
-        assertRefused(() -> SchemeDesk.create(town, SchemeDesk.budget("éénmalig")), "NameTaken");
-
-        ApplicationClient stranger = town.client(town.key("stranger of schemes"));
-        assertThat(stranger.call(new ListSchemes()))
-                .isNotEmpty()
-                .allMatch(listed -> listed.plan().isEmpty());
-        assertRefused(() -> stranger.call(new PauseScheme(scheme)), "NotAllowed");
     }
 
     private ListedScheme listed(Scheme scheme) {

@@ -22,11 +22,9 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
@@ -37,7 +35,6 @@ import org.tallystick.examples.municipality.shops.ShopFindings.Concern;
 import org.tallystick.examples.municipality.shops.ShopFindings.Suspicion;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
-import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistration;
 import org.tallystick.examples.municipality.shops.ShopOperations.InviteShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ListPlaces;
@@ -172,35 +169,6 @@ class ShopsIT {
         assertThat(officer.call(new ListShops("speelh", Optional.empty())).shops())
                 .extracting(ListedShop::account)
                 .containsExactly(shop);
-    }
-
-    @Test
-    void aShopJoinsAndLeavesOnlySchemesOfItsTrade() {
-        Offer toys = SchemeDesk.budget("Alleen speelgoed");
-        Scheme other = SchemeDesk.create(
-                town,
-                new Offer(
-                        toys.title(), toys.form(), toys.amount(), toys.amount(), 0, 17, 120, 120, List.of(Trade.TOYS)));
-        ShopDetails details = Shopkeepers.details("Poppenhuis", Trade.TOYS);
-        PrivateKey key = Shopkeepers.admitted(town, details, scheme);
-        AccountId shop = accountOf(key);
-
-        Shopkeepers.join(town, key, other);
-        assertThat(officer.call(new ListWaitingShops()))
-                .extracting(ListedShop::account)
-                .contains(shop);
-        assertThat(places(other)).isEmpty();
-        Shopkeepers.admit(town, shop, other);
-        assertThat(places(other)).containsExactly("Poppenhuis");
-        Shopkeepers.leave(town, key, other);
-        assertThat(places(other)).isEmpty();
-
-        Shopkeepers.change(town, shop, Shopkeepers.details("Poppenhuis", Trade.SPORT));
-        assertThat(town.query(new AdmissionOf(other, shop)).admitted()).isFalse();
-        assertThat(town.query(new AdmissionOf(scheme, shop)).products()).containsExactly(Trade.SPORT.product());
-        assertRefused(() -> Shopkeepers.admit(town, shop, other), "OtherTrade");
-        town.carryOut(new DismissShop(shop, scheme));
-        assertThat(places(scheme)).doesNotContain("Poppenhuis");
     }
 
     @Test

@@ -320,6 +320,7 @@ export default {
   'note.families.otherAmount': '{count:number} persons do not get what the rules give, such as {name}.',
   'note.families.otherAmount.one': '{name} does not get what the rules give.',
   'note.families.corrections': '{count:number} rights get another amount.',
+  'note.families.raisesInAll': 'Rights are raised by {cents:money} in all.',
   'note.families.raises': '{who}: raised from {before:money} to {after:money}.',
   'note.families.lowers': '{who}: lowered from {before:money} to {after:money}.',
   'note.families.corrected': '{who}: the new amount is {after:money}.',

@@ -324,6 +324,7 @@ export default {
   'note.families.otherAmount': '{count:number} personen krijgen niet wat de regels geven, zoals {name}.',
   'note.families.otherAmount.one': '{name} krijgt niet wat de regels geven.',
   'note.families.corrections': '{count:number} tegoeden krijgen een ander bedrag.',
+  'note.families.raisesInAll': 'Tegoeden gaan samen {cents:money} omhoog.',
   'note.families.raises': '{who}: verhoogd van {before:money} naar {after:money}.',
   'note.families.lowers': '{who}: verlaagd van {before:money} naar {after:money}.',
   'note.families.corrected': '{who}: het nieuwe bedrag is {after:money}.',

@@ -92,6 +92,7 @@ export default {
   'reason.NotThatMuchFree': 'That is more than is available. Choose less, or block other paper first.',
   'reason.PaperAwaited':
     'Other paper waits for approval, and together it is too much. Choose less, or reject that order.',
+  'reason.CardAwaited': 'A card for this person already waits for approval. Reject that order first.',
   'reason.BadPaperAmount': 'This amount is too small. Type a higher one.',
   'reason.BadPaperKey': 'The codes could not be used. Load the page again, and make new ones.',
   'reason.NotForPaper': 'Paper needs credit for shops that is not blocked and has not ended.',

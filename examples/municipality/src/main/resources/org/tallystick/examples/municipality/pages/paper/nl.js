@@ -92,6 +92,7 @@ export default {
   'reason.NotThatMuchFree': 'Dat is meer dan er beschikbaar is. Kies minder, of blokkeer eerst ander papier.',
   'reason.PaperAwaited':
     'Ander papier wacht op goedkeuring, en samen is het te veel. Kies minder, of wijs die opdracht af.',
+  'reason.CardAwaited': 'Er wacht al een pas voor deze persoon op goedkeuring. Wijs die opdracht eerst af.',
   'reason.BadPaperAmount': 'Dit bedrag is te klein. Typ een hoger bedrag.',
   'reason.BadPaperKey': 'De codes waren niet bruikbaar. Laad de pagina opnieuw en maak nieuwe.',
   'reason.NotForPaper': 'Voor papier is tegoed voor winkels nodig dat niet geblokkeerd of verlopen is.',

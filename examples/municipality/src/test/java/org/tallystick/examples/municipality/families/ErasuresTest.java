@@ -1,0 +1,177 @@
+package org.tallystick.examples.municipality.families;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchPeople.Family;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.ErasureObstacles;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.LiftBlock;
+import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.Obstacle;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
+import org.tallystick.model.AccountId;
+
+class ErasuresTest {
+    private static final Duration CALL_OFF_PERIOD = Duration.ofDays(3);
+
+    private final BenchTown town = new BenchTown();
+    private final BenchPeople people = new BenchPeople(town);
+    private final Scheme scheme = people.scheme("Kindpakket");
+    private final Family family = people.family("Aal", scheme);
+
+    private List<Obstacle> obstacles() {
+        return town.officer(new ErasureObstacles(family.id()));
+    }
+
+    private static Obstacle lasting(String reason) {
+        return new Obstacle(reason, Optional.empty());
+    }
+
+    private static Obstacle usedUntil(String day) {
+        return new Obstacle("RecentlyUsed", Optional.of(LocalDate.parse(day)));
+    }
+
+    private void block() {
+        town.officer(new BlockRights(family.household().rights()));
+    }
+
+    private long erase() {
+        block();
+        town.carryOut(new EraseFamily(family.id()));
+        return town.officer(new ShowFamily(family.id())).erasure().orElseThrow();
+    }
+
+    @Test
+    void aRightStandsInTheWayUntilItsSchemeEnds() {
+        town.refuses("StillRunning", new EraseFamily(family.id()));
+
+        town.advance(Duration.ofDays(367));
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aFamilyHasNinetyDaysToNoticeAPayment() {
+        people.pay(people.key(family, scheme), people.shop("De Tol", scheme), 100);
+        block();
+
+        town.advance(Duration.ofDays(89));
+        assertThat(obstacles()).containsExactly(usedUntil("2027-05-30"));
+        town.advance(Duration.ofDays(1));
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void aNewAddressCountsFromItsApprovalAndANewNameDoesNotCount() {
+        block();
+        town.carryOut(people.edit(family, BenchPeople.ADDRESS, new ParentForm("P. Aal-Bos", "", false)));
+        assertThat(obstacles()).isEmpty();
+
+        Draft relocation =
+                town.officer(people.edit(family, "Dijk 2, 9999 AC Kerfstede", new ParentForm("P. Aal-Bos", "", false)));
+        town.advance(Duration.ofDays(10));
+        town.approve(relocation);
+
+        assertThat(obstacles()).containsExactly(usedUntil("2027-06-09"));
+    }
+
+    @Test
+    void aRefundThatAShopStillOwesStandsInTheWay() {
+        AccountId shop = people.shop("De Tol", scheme);
+        PaymentId payment = people.pay(people.key(family, scheme), shop, 900);
+        town.approve(town.officer(PreparePeriod.of()).order());
+        town.send(shop, new Refund(payment, Quantity.cents(900)));
+        block();
+
+        assertThat(obstacles()).contains(lasting("StillOwed"));
+    }
+
+    @Test
+    void theApproverIsWarnedOfAComplaintThatCameAfterTheOrder() {
+        block();
+        Draft order = town.officer(new EraseFamily(family.id()));
+        assertThat(town.warnings(order)).containsExactly("families.erases");
+
+        town.officer(new EnterComplaint(family.id(), "This was not me"));
+
+        assertThat(obstacles()).containsExactly(lasting("StillOpen"));
+        assertThat(town.warnings(order)).containsExactly("families.erases", "families.notErasable");
+    }
+
+    @Test
+    void nothingIsErasedIfTheDossierGotAVersionWhileTheOrderWaited() {
+        people.phone(family.letter());
+        block();
+        Draft order = town.officer(new EraseFamily(family.id()));
+        town.officer(people.edit(family, BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+
+        assertThat(town.tryToApprove(order)).hasSizeGreaterThan(1).containsOnly("Overtaken");
+        assertThat(town.officer(new ListErasures(Optional.empty()))).isEmpty();
+    }
+
+    @Test
+    void nothingIsFiledAboutAFamilyWhileItsErasureWaits() {
+        erase();
+
+        town.refuses("BeingErased", people.edit(family, BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+        town.refuses("BeingErased", new ChangeFamilyAccount(family.id(), "P. Aal", Shopkeepers.iban("5550000001")));
+        town.refuses("BeingErased", new LiftBlock(family.right(scheme)));
+        town.refuses("BeingErased", new EraseFamily(family.id()));
+    }
+
+    @Test
+    void callingOffSavesAllThatTheFamilyHasSentToo() {
+        people.phone(family.letter());
+        long number = erase();
+
+        town.carryOut(new CallOffErasure(number));
+
+        assertThat(town.auditor(new ListErasures(Optional.empty())))
+                .hasSizeGreaterThan(1)
+                .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
+        town.refuses("TooLateToCallOff", new CallOffErasure(number));
+        town.refuses("NotFound", new CallOffErasure(99));
+    }
+
+    @Test
+    void anErasedChildGetsNoSecondRightInTheSameScheme() {
+        long number = erase();
+        town.advance(CALL_OFF_PERIOD);
+        town.refuses("TooLateToCallOff", new CallOffErasure(number));
+        town.enforceErasure();
+        town.refuses("NotFound", new ShowFamily(family.id()));
+
+        Member child = family.child();
+        MemberForm same = new MemberForm(Optional.empty(), child.bsn(), child.name(), child.born(), Optional.empty());
+        FamilyForm again = new FamilyForm(
+                "Aal", BenchPeople.ADDRESS, 100, people.form("Aal").parents(), List.of(same));
+
+        town.refuses("HadRight", new NewFamily(again, "", List.of(scheme)));
+        assertThat(people.family(again, people.scheme("Sport")).household().rights())
+                .hasSize(1);
+    }
+}

@@ -1,0 +1,196 @@
+package org.tallystick.examples.municipality.paper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchPeople.Family;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
+import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.PaperStanding;
+import org.tallystick.examples.municipality.paper.PaperOperations.PaperView;
+import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
+import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+/** Also how {@link PaperNotes} words these orders, and what {@link PaperRegister} shows after them. */
+class PaperOrdersTest {
+    private final BenchTown town = new BenchTown();
+    private final BenchPeople people = new BenchPeople(town);
+    private final Scheme scheme = people.scheme("Kindpakket");
+    private final Family family = people.family("Aal", scheme);
+    private final AccountId right = family.right(scheme);
+
+    private Signed<Possession> key(AccountId of, Medium medium) {
+        return people.possession(town.account("paper " + town.nextNumber()), of, medium);
+    }
+
+    private IssueCoupons coupons(int count, Quantity value) {
+        return new IssueCoupons(
+                Stream.generate(() -> key(right, Medium.COUPON)).limit(count).toList(), value);
+    }
+
+    private CardShare share(AccountId of, long cents) {
+        return new CardShare(key(of, Medium.CARD), Quantity.cents(cents), Quantity.cents(1_000));
+    }
+
+    private AccountId card(long cents) {
+        CardShare share = share(right, cents);
+        town.carryOut(new IssuePinCard(List.of(share)));
+        return share.key().signer();
+    }
+
+    private List<PaperStanding> standings() {
+        return town.officer(new ListPaper(people.household(family.id()).rights())).stream()
+                .map(PaperView::standing)
+                .toList();
+    }
+
+    @Test
+    void anAmountMustBeFreeAndFitTheScheme() {
+        town.refuses("NothingToDo", coupons(0, Quantity.cents(100)));
+        town.refuses("NotThatMuchFree", coupons(2, Quantity.cents(15_001)));
+        town.refuses("NotThatMuchFree", coupons(20, Quantity.cents(Long.MAX_VALUE)));
+        town.refuses("BadPaperAmount", coupons(1, Quantity.uses(3)));
+        town.refuses("BadPaperAmount", coupons(1, Quantity.cents(1)));
+        town.officer(new BlockRights(List.of(right)));
+        town.refuses("NotForPaper", coupons(1, Quantity.cents(100)));
+    }
+
+    @Test
+    void aKeyMustBeNewSignedForThisPaperAndOutlastTheOrder() {
+        Signed<Possession> good = key(right, Medium.COUPON);
+        Signed<Possession> brief = town.sign(
+                town.account("brief"),
+                new Possession(right, Medium.COUPON, -1, town.now().plus(Duration.ofDays(13))));
+        Signed<Possession> forged = new Signed<>(
+                good.ledger(), good.contract(), good.statement(), town.account("other"), good.signatures());
+        Signed<Possession> used = people.possession(people.coupon(right, 100), right, Medium.COUPON);
+        AccountId otherRight = people.family("Bos", scheme).right(scheme);
+
+        for (Signed<Possession> bad :
+                List.of(good, brief, forged, used, key(right, Medium.CARD), key(otherRight, Medium.COUPON))) {
+            town.refuses("BadPaperKey", new IssueCoupons(List.of(good, bad), Quantity.cents(100)));
+        }
+        town.refuses("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(right, 100))));
+        town.refuses("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(otherRight, 100))));
+    }
+
+    @Test
+    void whatWaitsForApprovalCountsAsTakenUntilItIsRejected() {
+        Draft waiting = town.officer(coupons(2, Quantity.cents(10_000)));
+
+        town.refuses("PaperAwaited", coupons(1, Quantity.cents(10_001)));
+        town.reject(waiting);
+
+        town.carryOut(coupons(1, Quantity.cents(30_000)));
+    }
+
+    @Test
+    void theApproverIsWarnedOfCouponsForMostOfARightOrForAFamilyWithAPhone() {
+        Draft half = town.officer(coupons(3, Quantity.cents(5_000)));
+        town.reject(half);
+        people.key(family, scheme);
+        Draft more = town.officer(coupons(1, Quantity.cents(15_001)));
+
+        assertThat(town.warnings(half)).isEmpty();
+        assertThat(town.notes(half)).contains(Note.of("paper.puts.MONEY", "title", "Kindpakket", "units", 15_000L));
+        assertThat(town.warnings(more)).containsExactly("paper.hasPhone", "paper.mostOfRight");
+        assertThat(town.notes(more)).extracting(Note::key).contains("paper.holder");
+        assertThat(town.auditorsNotes(more)).extracting(Note::key).doesNotContain("paper.holder");
+    }
+
+    @Test
+    void aNewCardEndsTheEarlierOneAndCanTakeOverWhatThatHeld() {
+        AccountId earlier = card(30_000);
+
+        card(30_000);
+
+        assertThat(standings()).containsExactly(PaperStanding.AWAITS_PIN, PaperStanding.BLOCKED);
+        town.refuses("NoWorkingCard", new TopUpCard(earlier, Quantity.cents(100)));
+    }
+
+    @Test
+    void noSecondCardIsPreparedWhileOneWaitsSinceBothWouldWork() {
+        Draft waiting = town.officer(new IssuePinCard(List.of(share(right, 1_000))));
+
+        town.refuses("CardAwaited", new IssuePinCard(List.of(share(right, 1_000))));
+        town.officer(new IssuePinCard(List.of(share(people.family("Bos", scheme).right(scheme), 1_000))));
+        town.reject(waiting);
+        card(1_000);
+    }
+
+    @Test
+    void onlyACardIsToppedUpAndOnlyFromWhatIsFree() {
+        AccountId card = card(10_000);
+        town.refuses("NoWorkingCard", new TopUpCard(people.coupon(right, 5_000), Quantity.cents(100)));
+        town.refuses("NotThatMuchFree", new TopUpCard(card, Quantity.cents(15_001)));
+
+        town.carryOut(new TopUpCard(card, Quantity.cents(15_000)));
+
+        assertThat(town.auditor(new TracePaper(0)).get(0).value()).isEqualTo(Quantity.cents(25_000));
+    }
+
+    @Test
+    void blockingOneKeyOfACardBlocksAllItsKeys() {
+        Scheme sport = people.scheme("Sport");
+        town.carryOut(new GrantRight(family.id(), family.child().bsn(), sport, Optional.empty()));
+        CardShare first = share(right, 100);
+        town.carryOut(new IssuePinCard(List.of(first, share(family.right(sport), 100))));
+
+        town.officer(new BlockPaper(List.of(first.key().signer())));
+
+        assertThat(standings()).containsExactly(PaperStanding.BLOCKED, PaperStanding.BLOCKED);
+    }
+
+    @Test
+    void aFamilyBlocksOnlyItsOwnPaperAndAShopNone() {
+        AccountId phone = people.key(family, scheme);
+        AccountId neighbour = people.key(people.family("Bos", scheme), scheme);
+        AccountId shop = people.shop("De Tol", scheme);
+        BlockPaper block = new BlockPaper(List.of(people.coupon(right, 1_000)));
+
+        BenchTown.assertRefused("NotFound", () -> town.call(neighbour, block));
+        BenchTown.assertRefused("NotAllowed", () -> town.call(shop, block));
+        town.refuses("NotFound", new BlockPaper(List.of(phone)));
+        town.call(phone, block);
+
+        assertThat(standings()).containsExactly(PaperStanding.BLOCKED);
+        assertThat(town.town().right(right).free()).isEqualTo(Amount.of(30_000));
+    }
+
+    @Test
+    void aCouponIsReversedForWhatTheShopHasNotRefunded() {
+        AccountId shop = people.shop("De Tol", scheme);
+        AccountId coupon = people.coupon(right, 2_000);
+        town.refuses("NothingToReverse", new ReverseCoupon(coupon));
+        town.send(shop, new Refund(people.redeem(coupon, shop, 1_500), Quantity.cents(400)));
+
+        Draft order = town.carryOut(new ReverseCoupon(coupon));
+
+        assertThat(town.notes(order))
+                .contains(Note.of("paper.reverses.MONEY", "units", 1_100L, "shop", "De Tol", "day", "2027-03-01"));
+        assertThat(people.left(right)).isEqualTo(30_000);
+        town.refuses("NothingToReverse", new ReverseCoupon(coupon));
+    }
+}

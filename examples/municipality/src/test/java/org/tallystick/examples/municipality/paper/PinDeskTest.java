@@ -1,0 +1,129 @@
+package org.tallystick.examples.municipality.paper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchPeople.Family;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
+import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
+import org.tallystick.examples.municipality.paper.PaperOperations.DuePinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.ListPinLetters;
+import org.tallystick.examples.municipality.paper.PaperOperations.PinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.examples.municipality.paper.Pins.PinId;
+import org.tallystick.examples.municipality.paper.Pins.TriesOf;
+import org.tallystick.examples.municipality.paper.Pins.WrongTries;
+import org.tallystick.model.AccountId;
+
+class PinDeskTest {
+    private final BenchTown town = new BenchTown();
+    private final BenchPeople people = new BenchPeople(town);
+    private final Scheme scheme = people.scheme("Kindpakket");
+    private final Family family = people.family("Aal", scheme);
+    private final AccountId shop = people.shop("De Tol", scheme);
+    private final AccountId card = town.account("card");
+    private final CardShare share = new CardShare(
+            people.possession(card, family.right(scheme), Medium.CARD), Quantity.cents(2_000), Quantity.cents(1_500));
+    private final PrintPinLetter letter =
+            new PrintPinLetter(town.carryOut(new IssuePinCard(List.of(share))).draftOrder());
+
+    private static String otherThan(String pin) {
+        return pin.equals("0000") ? "0001" : "0000";
+    }
+
+    private void pay(String pin, long cents) {
+        Signed<Pass> pass = people.pass(card, shop, Quantity.cents(cents));
+        Signed<PinCheck> check = town.call(shop, new CheckPin(pass, pin));
+        town.send(
+                shop, new Pay(pass, Optional.of(check), Trade.TOYS.product(), Quantity.cents(cents), Optional.empty()));
+    }
+
+    private Map<String, Object> refused(String reason, String pin, long cents) {
+        return BenchTown.assertRefused(reason, () -> pay(pin, cents));
+    }
+
+    @Test
+    void thePinIsPrintedOnceAndNotByTheOfficerWhoSawTheCode() {
+        assertThat(town.officer(new ListPinLetters()))
+                .extracting(DuePinLetter::mayPrint)
+                .containsExactly(false);
+        town.refuses("SawTheCode", letter);
+        refused("PinNotSent", "0000", 100);
+
+        PinLetter printed = town.colleague(letter);
+
+        assertThat(printed).isEqualTo(new PinLetter("P. Aal", family.household().address(), "Sam Aal", printed.pin()));
+        assertThat(town.colleague(new ListPinLetters())).isEmpty();
+        BenchTown.assertRefused("PinAlreadySent", () -> town.colleague(letter));
+    }
+
+    @Test
+    void aBlockedCardGetsNoLetter() {
+        town.officer(new BlockPaper(List.of(card)));
+
+        assertThat(town.colleague(new ListPinLetters())).isEmpty();
+        BenchTown.assertRefused("NoWorkingCard", () -> town.colleague(letter));
+    }
+
+    @Test
+    void threeWrongPinsInARowLockTheCardAndAMalformedOneDoesNotCount() {
+        String pin = town.colleague(letter).pin();
+        refused("WrongPin", otherThan(pin), 100);
+        pay(pin, 100);
+
+        refused("BadPin", "12345", 100);
+        assertThat(refused("WrongPin", otherThan(pin), 100))
+                .extractingByKey("triesLeft")
+                .hasToString("2");
+        refused("WrongPin", otherThan(pin), 100);
+        refused("PinLocked", otherThan(pin), 100);
+
+        refused("PinLocked", pin, 100);
+    }
+
+    @Test
+    void onlyTheRightPinTellsWhatTheCardCanPayToday() {
+        String pin = town.colleague(letter).pin();
+        pay(pin, 1_000);
+
+        refused("WrongPin", otherThan(pin), 501);
+        assertThat(refused("CardHasLess", pin, 501)).extractingByKey("units").hasToString("500");
+        town.advance(Duration.ofDays(1));
+        assertThat(refused("CardHasLess", pin, 1_001)).extractingByKey("units").hasToString("1000");
+        pay(pin, 1_000);
+    }
+
+    @Test
+    void aShopWithoutTheCardInHandUsesUpNoTry() {
+        String wrong = otherThan(town.colleague(letter).pin());
+        Signed<Pass> own = people.pass(shop, shop, Quantity.cents(100));
+        Signed<Pass> forged = new Signed<>(own.ledger(), own.contract(), own.statement(), card, own.signatures());
+        Signed<Pass> elsewhere = people.pass(card, town.account("another shop"), Quantity.cents(100));
+        Signed<Pass> old = people.pass(card, shop, Quantity.cents(100));
+
+        BenchTown.assertRefused("WrongSignature", () -> town.call(shop, new CheckPin(forged, wrong)));
+        BenchTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(elsewhere, wrong)));
+        town.advance(Duration.ofHours(1));
+        BenchTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
+
+        assertThat(town.query(new TriesOf(new PinId(BenchKit.TOWN, letter.order()))))
+                .contains(new WrongTries(0, 0));
+    }
+}

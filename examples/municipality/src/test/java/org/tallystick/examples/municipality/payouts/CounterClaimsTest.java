@@ -1,0 +1,61 @@
+package org.tallystick.examples.municipality.payouts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchStreet;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.BookRepayment;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
+
+class CounterClaimsTest {
+    private final BenchTown town = new BenchTown();
+    private final BenchStreet street = BenchStreet.in(town);
+    private final PaymentId older = street.sell(6_000);
+    private final PaymentId newer = street.sell(3_000);
+
+    @BeforeEach
+    void refundAfterThePayout() {
+        street.closePeriod();
+        street.refund(older, 6_000);
+        street.refund(newer, 3_000);
+    }
+
+    private BookRepayment repayment(long cents, String bankReference) {
+        return new BookRepayment(street.payee(), cents, town.today(), bankReference);
+    }
+
+    @Test
+    void aBankEntryRepaysOnceAndNoMoreThanIsClaimed() {
+        town.refuses("MoreThanClaimed", repayment(9_001, "R1"));
+        town.refuses("MoreThanClaimed", repayment(0, "R1"));
+        town.refuses(
+                "OutOfRange",
+                new BookRepayment(street.payee(), 100, town.today().plusDays(1), "R1"));
+
+        town.carryOut(repayment(4_000, "R1"));
+
+        assertThat(town.tryToApprove(town.officer(repayment(4_000, " r1")))).containsExactly("EntryUsed");
+        assertThat(street.owed().map(Owed::repayable)).contains(5_000L);
+    }
+
+    @Test
+    void aWriteOffCreditsTheFamilyWithAllThatTheShopHasNotRepaid() {
+        town.carryOut(repayment(4_000, "R1"));
+
+        Draft order = town.carryOut(new WriteOffClaims(street.payee(), "Bankrupt"));
+
+        assertThat(town.notes(order).get(1).values())
+                .containsEntry("name", "De Tol")
+                .containsEntry("cents", 5_000L);
+        assertThat(street.owed()).isEmpty();
+        assertThat(new BenchPeople(town).left(street.family().right(street.scheme())))
+                .isEqualTo(30_000);
+        town.refuses("NothingToDo", new WriteOffClaims(street.payee(), "Again"));
+    }
+}

@@ -1,0 +1,198 @@
+package org.tallystick.examples.municipality.shops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Join;
+import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
+import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistration;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListPlaces;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListWaitingShops;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListedShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.MyShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.Place;
+import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
+import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
+import org.tallystick.model.AccountId;
+
+/** Also how {@link ShopNotes} words these orders, and what {@link ShopViews} shows after them. */
+class ShopOrdersTest {
+    private static final String OTHER_IBAN = Shopkeepers.iban("6660000001");
+    private static final ShopDetails DETAILS = Shopkeepers.details("De Tol", Trade.TOYS);
+
+    private final BenchTown town = new BenchTown();
+    private final BenchPeople people = new BenchPeople(town);
+    private final Scheme scheme = people.scheme("Kindpakket");
+    private final AccountId shop = people.shop(DETAILS.name(), scheme);
+
+    private Scheme toysOnly() {
+        Quantity amount = Quantity.cents(100);
+        return people.scheme(
+                new Offer("Speelgoed", Offer.Form.BUDGET, amount, amount, 0, 17, 120, 120, List.of(Trade.TOYS)), 1_000);
+    }
+
+    private static AdmitShop admission(AccountId account, Scheme... schemes) {
+        return new AdmitShop(account, List.of(schemes), Optional.empty());
+    }
+
+    private ShopView viewOf(AccountId account) {
+        return town.call(account, new MyShop()).orElseThrow();
+    }
+
+    private List<String> places(Scheme in) {
+        return town.call(town.account("parent"), new ListPlaces()).stream()
+                .filter(listed -> listed.scheme().equals(in))
+                .flatMap(listed -> listed.places().stream())
+                .map(Place::name)
+                .toList();
+    }
+
+    private AdmitShop succession(ShopDetails details) {
+        AccountId successor = town.account("new code");
+        town.call(successor, new RegisterShop(details, Optional.empty()));
+        return new AdmitShop(successor, List.of(scheme), Optional.of(shop));
+    }
+
+    @Test
+    void ordersThatCouldDoNothingAreRefused() {
+        AccountId unknown = town.account("unknown");
+
+        town.refuses("NoRegistration", admission(unknown, scheme));
+        town.refuses("NoRegistration", new AdmitShop(shop, List.of(scheme), Optional.of(shop)));
+        town.refuses("NoRegistration", new EraseRegistration(shop));
+        town.refuses("NothingToDo", admission(shop));
+        town.refuses("NothingToDo", new DismissShop(unknown, scheme));
+        town.refuses("NothingToDo", new ReinstateShop(shop));
+        town.refuses("NothingToDo", new ChangeShop(shop, DETAILS));
+        town.advance(Duration.ofDays(400));
+        town.refuses("SchemeEnded", admission(shop, scheme));
+    }
+
+    @Test
+    void aShopIsAPlaceFromItsAdmissionUntilItLeavesOrIsDismissed() {
+        Scheme toys = toysOnly();
+        town.send(shop, new Join(toys));
+        assertThat(town.officer(new ListWaitingShops()))
+                .extracting(ListedShop::account)
+                .containsExactly(shop);
+        assertThat(places(toys)).isEmpty();
+
+        town.carryOut(admission(shop, toys));
+        assertThat(town.officer(new ListWaitingShops())).isEmpty();
+        assertThat(places(toys)).containsExactly("De Tol");
+
+        town.send(shop, new Leave(toys));
+        assertThat(places(toys)).isEmpty();
+        assertThat(town.notes(town.carryOut(new DismissShop(shop, scheme))))
+                .containsExactly(Note.of("shops.dismisses", "name", "De Tol", "title", "Kindpakket"));
+        assertThat(places(scheme)).isEmpty();
+    }
+
+    @Test
+    void withAnotherTradeAShopSellsAnotherProductAndLeavesTheSchemesThatLackIt() {
+        Scheme toys = toysOnly();
+        town.carryOut(admission(shop, toys));
+
+        town.carryOut(new ChangeShop(shop, Shopkeepers.details("De Tol", Trade.SPORT)));
+
+        assertThat(town.query(new AdmissionOf(toys, shop)).admitted()).isFalse();
+        assertThat(town.query(new AdmissionOf(scheme, shop)).products()).containsExactly(Trade.SPORT.product());
+        town.refuses("OtherTrade", admission(shop, toys));
+    }
+
+    @Test
+    void anAdmissionThatWaitsDoesNotOutliveTheTradeItWasPreparedFor() {
+        Draft single = town.officer(admission(shop, toysOnly()));
+        NewScheme withKnownShops = town.officer(
+                new CreateScheme(SchemeDesk.budget("Alles"), town.today(), town.today(), 30_000, 1, true, true));
+
+        town.carryOut(new ChangeShop(shop, Shopkeepers.details("De Tol", Trade.SPORT)));
+
+        assertThat(town.tryToApprove(single)).containsExactly("Overtaken");
+        assertThat(town.tryToApprove(withKnownShops.order())).containsExactly("Overtaken");
+    }
+
+    @Test
+    void oneChangeWaitsAtATimeAndTheShopSeesIt() {
+        Draft change = town.officer(new ChangeShop(shop, DETAILS.withIban(OTHER_IBAN)));
+        ChangeShop another = new ChangeShop(shop, Shopkeepers.details("De Bal", Trade.TOYS));
+
+        assertThat(viewOf(shop).awaited())
+                .extracting(next -> next.account().iban())
+                .containsExactly(OTHER_IBAN);
+        town.refuses("ShopChangeWaits", another);
+        town.reject(change);
+
+        assertThat(viewOf(shop).awaited()).isEmpty();
+        assertThat(viewOf(shop).isChanged()).isFalse();
+        town.carryOut(another);
+        assertThat(viewOf(shop).isChanged()).isTrue();
+    }
+
+    @Test
+    void anIbanThatGoesAndComesBackIsAWarningEachTime() {
+        Draft away = town.carryOut(new ChangeShop(shop, DETAILS.withIban(OTHER_IBAN)));
+        Draft back = town.carryOut(new ChangeShop(shop, DETAILS));
+
+        assertThat(town.warnings(away)).containsExactly("shops.otherIban");
+        assertThat(town.warnings(back)).containsExactly("shops.otherIban", "shops.ibanBack");
+    }
+
+    @Test
+    void aSuccessorWithAnotherIbanGetsItsOwnWarningAndRetiresTheOldAccount() {
+        AdmitShop succession = succession(DETAILS.withIban(OTHER_IBAN));
+
+        assertThat(town.warnings(town.carryOut(succession))).contains("shops.replacesWithOtherIban");
+
+        assertThat(viewOf(shop).standing()).isEqualTo(ShopStanding.REPLACED);
+        assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
+        assertThat(places(scheme)).containsExactly("De Tol");
+        town.refuses("NoRegistration", admission(shop, scheme));
+    }
+
+    @Test
+    void aSuccessionThatFailsLeavesTheOldShopInItsSchemes() {
+        AdmitShop succession = succession(DETAILS);
+        Draft order = town.officer(succession);
+        town.officer(new TurnDownShops(List.of(succession.shop())));
+
+        assertThat(town.tryToApprove(order)).containsExactly("NoDraft", "Overtaken");
+        assertThat(viewOf(shop).standing()).isEqualTo(ShopStanding.ADMITTED);
+        assertThat(places(scheme)).containsExactly("De Tol");
+    }
+
+    @Test
+    void aRegistrationWhoseErasureWaitsCannotBeAdmitted() {
+        AccountId newcomer = people.registered("Knikkerhuis");
+        Draft admission = town.officer(admission(newcomer, scheme));
+        Draft erasure = town.officer(new EraseRegistration(newcomer));
+
+        assertThat(town.notes(erasure)).containsExactly(Note.of("shops.erases", "name", "Knikkerhuis"));
+        assertThat(town.tryToApprove(admission)).containsExactly("NoDraft");
+        town.approve(erasure);
+        assertThat(town.call(newcomer, new MyShop())).isEmpty();
+    }
+}
