@@ -60,7 +60,7 @@ public interface LedgerState {
 
     /**
      * What final blocks changed from a height on, in order. A node with a {@link LedgerService} keeps the last 32 MiB of changes
-     * in memory; others keep none.
+     * in memory, of which 8 MiB outlast a restart; others keep none.
      *
      * @param max the most blocks to return
      * @return no blocks when there are none yet; empty when the first is not kept, so that the caller has to {@link #scan()}
@@ -91,6 +91,25 @@ public interface LedgerState {
      * @param request in the contract's own encoding
      */
     CompletableFuture<QueryResult> query(ContractId contract, Bytes request);
+
+    /**
+     * As {@link #query(ContractId, Bytes)}, but on the calling thread, which waits for the disk and for a commit that is under way.
+     * For a worker that would wait for the answer anyway: it saves three changes of thread, and several workers read at once.
+     *
+     * @throws org.tallystick.model.LedgerException when the node is closed or has failed
+     * @throws org.tallystick.spi.storage.StorageException when the store cannot be read
+     */
+    QueryResult queryHere(ContractId contract, Bytes request);
+
+    /**
+     * As {@link Ledger#query}, but {@linkplain #queryHere(ContractId, Bytes) on the calling thread}.
+     *
+     * @throws RevertedException when the contract cannot answer
+     */
+    default <R> R queryHere(Query<R> query) {
+        TypedQuery<R> typed = new TypedQuery<>(this, query);
+        return typed.answer(queryHere(typed.contract(), typed.request()));
+    }
 
     /**
      * Queries a contract's state after an earlier block, if this node's {@link Retention} keeps it. Such an answer cannot

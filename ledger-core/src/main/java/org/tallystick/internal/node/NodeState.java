@@ -106,6 +106,12 @@ final class NodeState implements LedgerState {
     }
 
     @Override
+    public QueryResult queryHere(ContractId contract, Bytes request) {
+        NodeParts node = owner.node();
+        return node.reads().askHere(() -> node.queries().queryHere(contract, request));
+    }
+
+    @Override
     public CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height) {
         Heights.require(height);
         return owner.read(node -> node.queries().query(contract, request, height));

@@ -29,6 +29,24 @@ public final class CallbackDispatcher {
                 : CompletableFuture.failedFuture(reason);
     }
 
+    /** Answers on the application's own thread. Once the node is closed it throws what the futures fail with, also for a read under way. */
+    public <T> T askHere(Supplier<T> question) {
+        requireOpen();
+        try {
+            return question.get();
+        } catch (RuntimeException e) {
+            requireOpen();
+            throw e;
+        }
+    }
+
+    private void requireOpen() {
+        RuntimeException reason = ended;
+        if (reason != null) {
+            throw reason;
+        }
+    }
+
     /** Gives the application what will be found. {@code unknown} completes its future if nothing can be any more. */
     public <T> CompletableFuture<T> give(
             CompletableFuture<T> found, BiConsumer<CompletableFuture<T>, RuntimeException> unknown) {

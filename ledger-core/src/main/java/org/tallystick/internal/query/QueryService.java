@@ -145,7 +145,7 @@ public final class QueryService {
         return read(ofContracts, () -> askHead(reader, id, request));
     }
 
-    /** Answers a query on the caller's thread; only for a built-in contract, whose code never waits. */
+    /** Answers a query on the caller's thread. A thread of the node may do that only for a built-in contract, whose code never waits. */
     public QueryResult queryHere(ContractId id, Bytes request) {
         return readHere(() -> askHead(Optional.empty(), id, request));
     }
