@@ -65,10 +65,13 @@ record DossierStore(
     }
 
     /** Reads a version without an entry in the journal; the current one for 0. */
-    @SuppressWarnings("unchecked")
     <T> Optional<Version<T>> peek(Hash id, int number, Class<T> kind) {
-        return reader.status(idOf(id), number)
-                .flatMap(reader::read)
+        return reader.status(idOf(id), number).flatMap(status -> read(status, kind));
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T> Optional<Version<T>> read(VersionStatus status, Class<T> kind) {
+        return reader.read(status)
                 .filter(version -> kind.isInstance(version.value()))
                 .map(version -> (Version<T>) version);
     }
@@ -94,7 +97,7 @@ record DossierStore(
     @Override
     public <T> List<Version<T>> history(Hash id, Class<T> kind) {
         return lineage(number -> reader.status(idOf(id), number))
-                .flatMap(status -> peek(id, status.id().number(), kind).stream())
+                .flatMap(status -> read(status, kind).stream())
                 .map(this::shown)
                 .toList();
     }
@@ -198,7 +201,7 @@ record DossierStore(
     private <T> Optional<Version<T>> inStage(TermRow row, Stage stage, Class<T> kind) {
         return reader.status(idOf(row.dossier()), row.version())
                 .filter(status -> VersionReader.stageOf(status) == stage)
-                .flatMap(status -> peek(row.dossier(), row.version(), kind));
+                .flatMap(status -> read(status, kind));
     }
 
     @Override

@@ -99,11 +99,11 @@ final class RunningKit implements Kit {
 
     @Override
     public boolean hasRole(AccountId account, String role) {
-        LedgerState state = ledger().state();
+        LedgerState state = link.state();
         ContractCodec access = state.codec(AccessContract.RequireRole.class);
         Bytes question =
                 access.encode(new AccessContract.RequireRole(account, role, organisation(), Amount.ZERO, now()));
-        return ServiceLink.await(state.query(access.id(), question)) instanceof QueryResult.Answer;
+        return state.queryHere(access.id(), question) instanceof QueryResult.Answer;
     }
 
     @Override

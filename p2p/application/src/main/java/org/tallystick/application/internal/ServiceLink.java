@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerState;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.CountersOf;
 import org.tallystick.application.Secrets;
@@ -63,7 +64,15 @@ final class ServiceLink {
     }
 
     <R> R query(Query<R> query) {
-        return await(ledger().query(query));
+        return state().queryHere(query);
+    }
+
+    /** The state, for a read on this thread. A handler that only reads never waits, so it must notice here that it is to end. */
+    LedgerState state() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new LedgerBusyException("the application is closing");
+        }
+        return ledger().state();
     }
 
     Counters counters(String of) {

@@ -3,20 +3,16 @@ package org.tallystick.application.internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
-import org.tallystick.contract.Statement;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Amount;
 import org.tallystick.schema.ValueJson;
@@ -74,30 +70,17 @@ public final class TypedJson {
 
     private static Map<String, Object> members(Record record) {
         Map<String, Object> members = new LinkedHashMap<>();
-        if (record instanceof Statement || isOption(record.getClass())) {
+        RecordShape shape = RecordShape.of(record.getClass());
+        if (shape.isTagged()) {
             members.put(ValueJson.TYPE, record.getClass().getSimpleName());
         }
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Object member = plain(field(component, record));
+        for (RecordShape.Member declared : shape.members()) {
+            Object member = plain(declared.valueIn(record));
             if (member != null) {
-                members.put(component.getName(), member);
+                members.put(declared.name(), member);
             }
         }
         return members;
-    }
-
-    private static boolean isOption(Class<?> type) {
-        return Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
-    }
-
-    private static Object field(RecordComponent component, Record record) {
-        try {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            return accessor.invoke(record);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(component + " cannot be read", e);
-        }
     }
 
     private static String base64(Blob blob) {

@@ -1,9 +1,7 @@
 package org.tallystick.application.internal;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
@@ -128,10 +127,10 @@ record TypedJsonReader(boolean isStrict) {
             return Collections.unmodifiableMap(members);
         } else if (isScalar(type) || type == Blob.class || type.isEnum()) {
             return scalar(type, json, path);
-        } else if (type.isSealed()) {
-            return record(option(type, object(json, path), path), object(json, path), path);
         } else if (type.isRecord()) {
             return record(declared, object(json, path), path);
+        } else if (type.isSealed()) {
+            return record(option(type, object(json, path), path), object(json, path), path);
         }
         throw new IllegalArgumentException(path + " has the type " + type.getName() + ", which JSON cannot hold");
     }
@@ -175,50 +174,45 @@ record TypedJsonReader(boolean isStrict) {
         for (int i = 0; declared.type() instanceof ParameterizedType && i < type.getTypeParameters().length; i++) {
             variables.put(type.getTypeParameters()[i], declared.argument(i));
         }
-        RecordComponent[] components = type.getRecordComponents();
-        List<String> names = Stream.of(components).map(RecordComponent::getName).toList();
-        if (isStrict
-                && !members.keySet().stream().allMatch(name -> names.contains(name) || name.equals(ValueJson.TYPE))) {
-            throw new MalformedException(path + " has only the members " + names);
+        RecordShape shape = RecordShape.of(type);
+        for (Object name : isStrict ? members.keySet() : Set.of()) {
+            if (!shape.names().contains(name) && !name.equals(ValueJson.TYPE)) {
+                throw new MalformedException(path + " has only the members " + shape.names());
+            }
         }
-        Object[] fields = new Object[components.length];
+        Object[] fields = new Object[shape.members().size()];
         for (int i = 0; i < fields.length; i++) {
-            String at = path + "." + names.get(i);
-            fields[i] = value(new Declared(components[i].getGenericType(), variables), members.get(names.get(i)), at);
+            RecordShape.Member member = shape.members().get(i);
+            String at = path + "." + member.name();
+            fields[i] = value(new Declared(member.type(), variables), members.get(member.name()), at);
             if (isStrict) {
-                requireWithinLimit(components[i], fields[i], at);
+                requireWithinLimit(member, fields[i], at);
             }
         }
         return construct(type, fields, path);
     }
 
-    private static void requireWithinLimit(RecordComponent component, Object field, String path)
+    private static void requireWithinLimit(RecordShape.Member member, Object field, String path)
             throws MalformedException {
-        MaxBytes maxBytes = component.getAnnotatedType().getAnnotation(MaxBytes.class);
-        MaxItems maxItems = component.getAnnotatedType().getAnnotation(MaxItems.class);
-        Object content = field instanceof String text && maxBytes != null ? Bytes.utf8(text) : field;
-        if (maxBytes != null && content instanceof Bytes bytes && bytes.size() > maxBytes.value()) {
-            throw new MalformedException(path + " has at most " + maxBytes.value() + " bytes");
-        } else if (maxItems != null && field instanceof List<?> items && items.size() > maxItems.value()) {
-            throw new MalformedException(path + " has at most " + maxItems.value() + " items");
+        int maxBytes = member.maxBytes().map(MaxBytes::value).orElse(Integer.MAX_VALUE);
+        int maxItems = member.maxItems().map(MaxItems::value).orElse(Integer.MAX_VALUE);
+        Object content = field instanceof String text && member.maxBytes().isPresent() ? Bytes.utf8(text) : field;
+        if (content instanceof Bytes bytes && bytes.size() > maxBytes) {
+            throw new MalformedException(path + " has at most " + maxBytes + " bytes");
+        } else if (field instanceof List<?> items && items.size() > maxItems) {
+            throw new MalformedException(path + " has at most " + maxItems + " items");
         }
     }
 
     /** A record's constructor may refuse the operation. Whatever else it says is dropped. */
     private static Object construct(Class<?> type, Object[] fields, String path) throws MalformedException {
         try {
-            Constructor<?> constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return constructor.newInstance(fields);
+            return RecordShape.of(type).construct(fields);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof OperationRejectedException refusal) {
                 throw refusal;
             }
             throw new MalformedException(path + " must be a valid " + type.getSimpleName());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(type.getName() + " must be public, or its package open", e);
         }
     }
 

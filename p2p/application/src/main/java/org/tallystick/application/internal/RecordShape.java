@@ -1,0 +1,81 @@
+package org.tallystick.application.internal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contract.Statement;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/**
+ * What {@link TypedJson} needs to know of a record class. Reflection finds it anew at each call, which costs more than the JSON
+ * itself; so it is kept with the class, and goes when that is unloaded. Immutable.
+ *
+ * @param names of the fields, in their order
+ * @param isTagged whether its JSON names its type, as that of a statement or of an option of a sealed interface does
+ */
+record RecordShape(List<Member> members, List<String> names, boolean isTagged, Constructor<?> constructor) {
+    private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
+        @Override
+        protected RecordShape computeValue(Class<?> type) {
+            return examine(type);
+        }
+    };
+
+    /** A field, with the limits that it declares. */
+    record Member(String name, Type type, Method accessor, Optional<MaxBytes> maxBytes, Optional<MaxItems> maxItems) {
+        private static Member of(RecordComponent component) {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return new Member(
+                    component.getName(),
+                    component.getGenericType(),
+                    accessor,
+                    Optional.ofNullable(component.getAnnotatedType().getAnnotation(MaxBytes.class)),
+                    Optional.ofNullable(component.getAnnotatedType().getAnnotation(MaxItems.class)));
+        }
+
+        Object valueIn(Record record) {
+            try {
+                return accessor.invoke(record);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException(accessor + " cannot be read", e);
+            }
+        }
+    }
+
+    static RecordShape of(Class<?> type) {
+        return SHAPES.get(type);
+    }
+
+    private static RecordShape examine(Class<?> type) {
+        List<RecordComponent> components = List.of(type.getRecordComponents());
+        boolean isOption = Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(
+                    components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return new RecordShape(
+                    components.stream().map(Member::of).toList(),
+                    components.stream().map(RecordComponent::getName).toList(),
+                    isOption || Statement.class.isAssignableFrom(type),
+                    constructor);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(type.getName() + " has no canonical constructor", e);
+        }
+    }
+
+    /** A record of these fields; the exception's cause is what its constructor has thrown. */
+    Object construct(Object... fields) throws InvocationTargetException {
+        try {
+            return constructor.newInstance(fields);
+        } catch (InstantiationException | IllegalAccessException e) {
+            throw new IllegalArgumentException(constructor.getName() + " must be public, or its package open", e);
+        }
+    }
+}
