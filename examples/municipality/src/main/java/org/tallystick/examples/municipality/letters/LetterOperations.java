@@ -19,7 +19,7 @@ import org.tallystick.model.MaxItems;
  * tells the family by a separate notice that the letter was sent.
  */
 public final class LetterOperations {
-    /** Counts the parents whose present rights no letter has announced; of the first 1,000 households after a position, from 0. */
+    /** Counts the parents whose present rights no letter has announced; of the first 250 households after a position, from 0. */
     public record CountDueLetters(long after) implements Operation.Read<DueLetters> {}
 
     /** How many are due, and where to continue. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
@@ -37,6 +36,9 @@ import org.tallystick.model.Hash;
 final class LetterOrders {
     private static final Duration RECENT_MOVE = Duration.ofDays(30);
 
+    /** Each takes some forty queries, and a request must end well within the gateway's timeout on a busy machine too. */
+    private static final int HOUSEHOLDS_A_REQUEST = 250;
+
     private final Town town;
     private final Decisions decisions;
     private final Printings printings;
@@ -54,7 +56,7 @@ final class LetterOrders {
     }
 
     DueLetters countDue(long after) {
-        Page<Household> page = town.dossiers().all(Household.class, after, Dossiers.MAX_PAGE);
+        Page<Household> page = town.dossiers().all(Household.class, after, HOUSEHOLDS_A_REQUEST);
         return new DueLetters(dueOf(page).size(), page.next());
     }
 
@@ -62,7 +64,7 @@ final class LetterOrders {
         return prepareRuns(
                 printing,
                 List.of(),
-                dueOf(town.dossiers().all(Household.class, wish.after(), Dossiers.MAX_PAGE)),
+                dueOf(town.dossiers().all(Household.class, wish.after(), HOUSEHOLDS_A_REQUEST)),
                 request);
     }
 

@@ -49,7 +49,7 @@ export function drawLetters(parameters) {
   return Promise.all([dueCard(), drawRuns(parameters)]);
 }
 
-/** Offers the first thousand households that have letters due. */
+/** Offers the first page of households that has letters due. */
 async function dueCard() {
   let after = 0;
   let due = await read('CountDueLetters', { after });
