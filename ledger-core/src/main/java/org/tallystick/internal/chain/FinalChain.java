@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongConsumer;
+import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
@@ -64,12 +65,14 @@ public final class FinalChain {
     private volatile StateRows rows;
     private final Executor helper;
     private final int salt;
+    private final ChangeLog changeLog;
     private volatile Pruner pruner;
     private volatile StateHistory oldState;
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
     private volatile BlockState head;
 
-    private FinalChain(LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt)
+    private FinalChain(
+            LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges)
             throws MalformedException {
         this.store = store;
         this.hashes = new BlockHashes(store);
@@ -77,6 +80,7 @@ public final class FinalChain {
         this.retention = retention;
         this.helper = helper;
         this.salt = salt;
+        this.changeLog = new ChangeLog(store, logsChanges);
         load();
     }
 
@@ -99,7 +103,7 @@ public final class FinalChain {
 
     /** Reads the chain from the store, or begins it with the genesis block; throws CORRUPT when parts do not fit. */
     public static FinalChain open(LedgerStore store, Genesis genesis, Retention retention) {
-        return open(store, genesis, retention, task -> {}, 0);
+        return open(store, genesis, retention, task -> {}, 0, /* logsChanges= */ false);
     }
 
     /**
@@ -107,8 +111,10 @@ public final class FinalChain {
      *
      * @param helper may do part of the work on large blocks; see {@link BucketTrie#open(StoreReader, long, Executor)}
      * @param salt of {@link org.tallystick.internal.index.HashIndex}
+     * @param logsChanges whether to store what the last blocks changed, for {@link #loggedChanges}
      */
-    public static FinalChain open(LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt) {
+    public static FinalChain open(
+            LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges) {
         if (store.get(ColumnFamily.META, Columns.RESTORING) != null) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
@@ -122,7 +128,7 @@ public final class FinalChain {
             if (installing != null) {
                 SnapshotInstall.resume(store, Snapshot.Plan.decode(installing));
             }
-            FinalChain chain = new FinalChain(store, genesis, retention, helper, salt);
+            FinalChain chain = new FinalChain(store, genesis, retention, helper, salt, logsChanges);
             if (chain.head.height() > 0) { // else they are of use yet
                 new SnapshotStage(store).clear();
             }
@@ -226,6 +232,7 @@ public final class FinalChain {
         StateTree.Stored tree = target.tree().store(head.tree(), batch);
         batch.put(ColumnFamily.CERTIFICATES, Columns.height(target.height()), certificate.toArray());
         putHead(batch, target.height(), target.history());
+        changeLog.extend(batch, path);
         StateHistory.Step old = oldState.extend(batch, changes, cache, target.height(), keptFrom());
         Runnable pruned = pruner.prune(batch, target.header(), old.removedBytes());
         headLock.writeLock().lock();
@@ -280,6 +287,11 @@ public final class FinalChain {
 
     static void putHead(WriteBatch batch, long height, MerkleFrontier history) {
         batch.put(ColumnFamily.META, Columns.HEAD, new Columns.Head(height, history).encode());
+    }
+
+    /** What the last blocks up to the head have changed, as far as the store has that; the oldest first. */
+    public List<BlockChanges> loggedChanges() {
+        return changeLog.upTo(head.ref());
     }
 
     public boolean isGoverned() {

@@ -1,11 +1,15 @@
 package org.tallystick.internal.execution;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerState.BlockChanges;
+import org.tallystick.api.LedgerState.StateEntry;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
@@ -202,5 +206,16 @@ public final class BlockState implements StateReads {
     /** The block below, or null when this one is final. */
     public BlockState parent() {
         return parent;
+    }
+
+    /** What this block has written in the state of contracts. */
+    public BlockChanges contractChanges() {
+        List<StateEntry> entries = new ArrayList<>();
+        changes().forEach((hashed, value) -> {
+            if (!hashed.key().space().equals(StateKeys.LEDGER)) {
+                entries.add(new StateEntry(hashed.key().space(), hashed.key().key(), value));
+            }
+        });
+        return new BlockChanges(ref(), header().parent(), List.copyOf(entries));
     }
 }

@@ -169,7 +169,12 @@ public final class NodeFactory {
         store = config.storage().open(chainId, FinalChain.SCHEMA_VERSION);
         opened.add(store);
         chain = FinalChain.open(
-                store, genesis, retention, runtime.parallel(), runtime.random().nextInt());
+                store,
+                genesis,
+                retention,
+                runtime.parallel(),
+                runtime.random().nextInt(),
+                owner.recent().isWanted());
         contracts = owner.code().load(store, chain.head());
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
@@ -362,9 +367,9 @@ public final class NodeFactory {
     private void announceBlocks() {
         BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
 
-        owner.recent().restartAfter(chain.head().height());
+        owner.recent().restart(chain);
         committer.onInstalled(() -> {
-            owner.recent().restartAfter(chain.head().height());
+            owner.recent().restart(chain);
             permissioning.refresh();
             owner.onFinalBlocks();
             repairer.addOldBlocks();

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
-import org.tallystick.codec.StateKeys;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Bytes;
 
@@ -25,29 +25,32 @@ final class RecentChanges {
         this.wanted = wanted;
     }
 
-    /** Begins anew after a block, as when a store is opened or a snapshot installed. */
-    synchronized void restartAfter(long height) {
+    boolean isWanted() {
+        return wanted;
+    }
+
+    /** Begins anew with what a chain has logged, as when a store is opened or a snapshot installed. */
+    synchronized void restart(FinalChain chain) {
         blocks.clear();
         bytes = 0;
-        last = height;
+        last = chain.head().height();
+        if (wanted) {
+            chain.loggedChanges().forEach(this::keep);
+        }
     }
 
     synchronized void add(BlockState block) {
         last = block.height();
-        if (!wanted) {
-            return;
+        if (wanted) {
+            keep(block.contractChanges());
         }
+    }
+
+    private void keep(BlockChanges changes) {
         while (bytes > MAX_BYTES) {
             bytes -= size(blocks.pollFirstEntry().getValue());
         }
-        List<StateEntry> entries = new ArrayList<>();
-        block.changes().forEach((hashed, value) -> {
-            if (!hashed.key().space().equals(StateKeys.LEDGER)) {
-                entries.add(new StateEntry(hashed.key().space(), hashed.key().key(), value));
-            }
-        });
-        BlockChanges changes = new BlockChanges(block.ref(), block.header().parent(), List.copyOf(entries));
-        blocks.put(last, changes);
+        blocks.put(changes.block().height(), changes);
         bytes += size(changes);
     }
 

@@ -32,5 +32,7 @@ public enum ColumnFamily {
     /** Place in the state trie → fetched part of a snapshot, until it is complete. */
     SNAPSHOT,
     /** Hashed state key and the height of a block that changed it → what it had before that block, or that it had nothing. */
-    OLD_STATE
+    OLD_STATE,
+    /** Height → the entries that the block wrote; only of the last blocks, and only on a node with services. */
+    CHANGES
 }

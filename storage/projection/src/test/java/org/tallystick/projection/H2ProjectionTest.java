@@ -55,6 +55,30 @@ class H2ProjectionTest extends ProjectionContract {
     }
 
     @Test
+    void aDatabaseThatACrashHasLeftBehindGetsOnlyWhatItLacks() throws Exception {
+        String heightOfFirst = "select block_height from ledger_grants_given where note = 'first'";
+        try (Ledger ledger = open()) {
+            Town.call(ledger, Town.grant(1, 1, "first"));
+            inStep(ledger);
+        }
+        List<String> before = sql(heightOfFirst);
+        try (Ledger ledger = Town.node(directory)
+                .service(SqlProjection.embedded(directory.resolve("elsewhere")))
+                .open()) {
+            Town.call(ledger, Town.grant(2, 1, "missed"));
+        }
+
+        try (Ledger ledger = open()) {
+            inStep(ledger);
+        }
+
+        assertThat(sql("select note from ledger_grants_given")).containsExactlyInAnyOrder("first", "missed");
+        assertThat(sql(heightOfFirst))
+                .as("reading the whole state writes every row")
+                .isEqualTo(before);
+    }
+
+    @Test
     void theTablesOfAnotherLedgerAreLeftAloneAndThoseOfAnotherHistoryRebuilt() throws Exception {
         try (Ledger ledger = open()) {
             Town.call(ledger, Town.grant(1, 1, "first"));

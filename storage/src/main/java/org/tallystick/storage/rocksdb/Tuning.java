@@ -122,7 +122,8 @@ final class Tuning {
                     LARGE_VALUES,
                     BUCKETS,
                     SNAPSHOT,
-                    OLD_STATE -> false;
+                    OLD_STATE,
+                    CHANGES -> false;
         };
     }
 
@@ -130,7 +131,7 @@ final class Tuning {
     private static boolean isLookedUpInVain(ColumnFamily column) {
         return switch (column) {
             case TRANSACTIONS, BLOCK_HASHES, STATE, LARGE_VALUES, EVIDENCE -> true;
-            case META, HEADERS, BODIES, CERTIFICATES, RECEIPTS, HISTORY, BUCKETS, SNAPSHOT, OLD_STATE -> false;
+            case META, HEADERS, BODIES, CERTIFICATES, RECEIPTS, HISTORY, BUCKETS, SNAPSHOT, OLD_STATE, CHANGES -> false;
         };
     }
 
@@ -138,8 +139,17 @@ final class Tuning {
     private static boolean isRandom(ColumnFamily column) {
         return switch (column) {
             case TRANSACTIONS, BLOCK_HASHES, HISTORY, BUCKETS -> true;
-            case META, HEADERS, BODIES, CERTIFICATES, RECEIPTS, STATE, LARGE_VALUES, EVIDENCE, SNAPSHOT, OLD_STATE ->
-                false;
+            case META,
+                    HEADERS,
+                    BODIES,
+                    CERTIFICATES,
+                    RECEIPTS,
+                    STATE,
+                    LARGE_VALUES,
+                    EVIDENCE,
+                    SNAPSHOT,
+                    OLD_STATE,
+                    CHANGES -> false;
         };
     }
 }
