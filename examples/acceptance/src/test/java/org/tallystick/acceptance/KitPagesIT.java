@@ -133,7 +133,8 @@ class KitPagesIT extends InBrowser {
                         accountOf(settings, Application.SERVICE),
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
-                .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE);
+                .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE)
+.madeUpStaff("Anna Smit", "Bram Kok");
         cluster.start(
                 0,
                 node -> settings.addServices(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.model.AccountId;
 
 /** Staff sign in at the npm package {@code oidc-provider}, in Chromium, under a path prefix. */
@@ -64,7 +65,12 @@ class SignInIT extends InBrowser {
             Page annaAtHome = signedIn("Anna de Vries", "nl", PHONE, "Aanmelden");
             Page bram = signedIn("Bram Jansen", "en", DESKTOP, "Sign in");
 
+            appoint(anna);
             Object order = anna.evaluate(PREPARE);
+            assertThat(bram.evaluate(APPROVE, order)).isEqualTo("NotConfirmed");
+            appoint(bram);
+            assertThat(annaAtHome.evaluate(APPROVE, order)).isEqualTo("NotConfirmed");
+            confirm(annaAtHome, anna, bram);
             assertThat(annaAtHome.evaluate(APPROVE, order)).isEqualTo("SamePerson");
             assertThat(bram.evaluate(APPROVE, order)).isEqualTo("approved");
 
@@ -135,6 +141,33 @@ class SignInIT extends InBrowser {
         assertThat(officers()).containsExactly(accountOf(page));
     }
 
+    /** The governors decide what the list of staff proposes. */
+    private void appoint(Page page) {
+        follow(page, "Staff");
+        String[] command = page.textContent("details code").split("=", -1);
+        assertThat(command[0]).isEqualTo("tallystick propose call approvals AppointDevice scope");
+        node.cluster.decide(new AppointDevice(command[1].replace(" device", ""), AccountId.fromHex(command[2])));
+    }
+
+    private void confirm(Page holder, Page... colleagues) throws IOException {
+        String before = holder.url();
+        follow(holder, "Staff");
+        String code = holder.textContent(".device-code");
+        holder.click("details:has(code) summary");
+        inspect(holder, "sign-in-device-nl");
+        holder.navigate(before);
+        for (Page colleague : colleagues) {
+            colleague.reload();
+            press(colleague, "Open Anna de Vries");
+            colleague.fill("[name=code]", code);
+            colleague.check("form:has([name=code]) [name=sure]");
+            inspect(colleague, "sign-in-confirm-en");
+            press(colleague, "Confirm a device");
+            see(colleague, "Your confirmation is recorded");
+        }
+        see(colleagues[1], "2 confirmed");
+    }
+
     private void renewWithoutLosingWork(Page page) throws IOException {
         AccountId before = accountOf(page);
         page.fill("[name=note]", "half af");
@@ -148,14 +181,14 @@ class SignInIT extends InBrowser {
         assertThat(accountOf(page)).isEqualTo(before);
 
         follow(page, "Staff");
-        press(page, "Aanmeldingen van Anna de Vries");
+        press(page, "Open Anna de Vries");
         see(page, "Aantal dagen");
         inspect(page, "sign-in-staff-nl");
     }
 
     private void shutOut(Page supervisor, Page bram) throws IOException {
         supervisor.reload();
-        press(supervisor, "Sign-ins of Bram Jansen");
+        press(supervisor, "Open Bram Jansen");
         supervisor.check("[name=sure]");
         inspect(supervisor, "sign-in-staff-en");
         press(supervisor, "Shut out");
@@ -164,6 +197,10 @@ class SignInIT extends InBrowser {
         assertThat(officers()).doesNotContain(accountOf(bram));
         bram.navigate(node.returnTo() + "#renew");
         see(bram, "You have been shut out");
+
+        press(supervisor, "Open Bram Jansen");
+        press(supervisor, "Withdraw");
+        see(supervisor, "after another colleague has shut them out");
     }
 
     private void signOutOnTheLedgersPage(Page application) throws IOException {

@@ -27,6 +27,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Unit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
@@ -145,6 +146,7 @@ class WordsPageIT extends InBrowser {
                 new MembersContract.AdmitAccount("Town hall", OFFICE.account()),
                 grant("clerk"),
                 grant("registrar"),
+ new AppointDevice("pass", Town.id(STAFF)),
                 new AccessContract.GrantToGuest(
                         new AccessContract.Holder("officer", Town.id(STAFF), "pass"), AccessContract.Terms.UNLIMITED));
         Instant end = ledger.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);

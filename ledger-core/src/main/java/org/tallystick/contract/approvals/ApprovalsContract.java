@@ -14,7 +14,6 @@ import org.tallystick.contract.Label;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Statement;
@@ -37,7 +36,7 @@ import org.tallystick.model.Transaction;
  * <p>Persons sign statements, and any account that may write relays them. An instance keeps no state, and is safe for use by
  * several threads.
  */
-public final class ApprovalsContract extends RecordContract {
+public final class ApprovalsContract extends DeviceRecords {
     /** The name under which a genesis lists it. */
     public static final ContractId ID = Genesis.APPROVALS_CONTRACT;
 
@@ -163,12 +162,12 @@ public final class ApprovalsContract extends RecordContract {
         }
     }
 
-    /** Opens an order, and answers with its id. The signer must be enrolled, and hold the office's role now. */
+    /** Opens an order, and answers with its id. The signer must be enrolled and confirmed, and hold the office's role now. */
     @Label(in = "en", value = "Submit an order \"{signed.statement.kind}\" that {signed.signer} has prepared.")
     @Label(in = "nl", value = "Dien een opdracht \"{signed.statement.kind}\" in die {signed.signer} heeft voorbereid.")
     public record Prepare(Signed<PrepareOrder> signed) implements Call<Hash> {}
 
-    /** Lets an order run. The signer must be enrolled as another person than the preparer, and hold the approvers' role now. */
+    /** Lets an order run. The signer must be confirmed, be another person than the preparer, and hold the approvers' role now. */
     @Label(in = "en", value = "Submit the approval of {signed.signer} for the order {signed.statement.order}.")
     @Label(in = "nl", value = "Dien de goedkeuring van {signed.signer} in voor de opdracht {signed.statement.order}.")
     public record Approve(Signed<ApproveOrder> signed) implements Call<Void> {}
@@ -262,7 +261,7 @@ public final class ApprovalsContract extends RecordContract {
         }
     }
 
-    /** The key of the table {@code enrolments}. */
+    /** The key of the tables {@code enrolments} and {@code devices}. */
     public record Enrolment(@MaxBytes(64) String scope, AccountId account) {}
 
     /** As whom an account is enrolled, by whom, and since when. */
@@ -390,23 +389,28 @@ public final class ApprovalsContract extends RecordContract {
         labels("en", ApprovalsLabels.ENGLISH);
         labels("nl", ApprovalsLabels.DUTCH);
         StateMap<Hash, Order> orders = table("orders", Hash.class, Order.class);
-        StateMap<Enrolment, EnrolledAs> enrolments = table("enrolments", Enrolment.class, EnrolledAs.class);
+        Enrolments enrolments = new Enrolments(table("enrolments", Enrolment.class, EnrolledAs.class));
         StateMap<StepOfOrder, StepFailure> failures = table("failures", StepOfOrder.class, StepFailure.class);
         StateMap<AccountId, Office> offices = table("offices", AccountId.class, Office.class);
         OrderBook book = new OrderBook(orders, table("open", OrderBook.Slot.class, Hash.class));
-        SigningRules signing = new SigningRules(book, enrolments, offices);
-        act(Enrol.class, signing::enrol);
+        DeviceRules devices = new DeviceRules(
+                enrolments,
+                table("devices", Enrolment.class, Device.class),
+                lookup("vouchers", Enrolment.class, AccountId.class));
+        SigningRules signing = new SigningRules(book, enrolments, devices, offices);
+        act(Enrol.class, enrolments::enrol);
+        act(Vouch.class, devices::vouch);
+        act(Confirm.class, devices::confirm);
+        act(AppointDevice.class, devices::appoint);
+        act(WithdrawDevice.class, devices::withdraw);
         call(Prepare.class, signing::prepare);
         act(Approve.class, signing::approve);
         act(Reject.class, signing::reject);
         call(Run.class, new StepRules(book, failures)::run);
         query(OrderOf.class, (of, state) -> orders.get(state, of.order()));
         query(FailureOf.class, (of, state) -> failures.get(state, new StepOfOrder(of.order(), of.index())));
-        query(
-                PersonOf.class,
-                (of, state) -> enrolments
-                        .get(state, new Enrolment(of.scope(), of.account()))
-                        .map(EnrolledAs::person));
+        query(PersonOf.class, (of, state) -> enrolments.personOf(state, of.scope(), of.account()));
+        query(IsConfirmed.class, (of, state) -> devices.deviceOf(state, of.scope(), of.account()).isPresent());
         query(OfficeOf.class, (of, state) -> offices.get(state, of.account()));
     }
 

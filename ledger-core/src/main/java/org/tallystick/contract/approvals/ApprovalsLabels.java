@@ -4,6 +4,7 @@ package org.tallystick.contract.approvals;
 final class ApprovalsLabels {
     static final String ENGLISH = """
             FailureOf = Why a step has failed
+            IsConfirmed = Whether a key is confirmed
             OfficeOf = The office of an account
             OrderOf = An order
             PersonOf = The person of an account
@@ -11,11 +12,13 @@ final class ApprovalsLabels {
 
     static final String DUTCH = """
             FailureOf = Waarom een stap is mislukt
+            IsConfirmed = Of een sleutel bevestigd is
             OfficeOf = Het bureau van een account
             OrderOf = Een opdracht
             PersonOf = De persoon van een account
             account = account
             answers = antwoorden
+            appointDevice = apparaat aanwijzen
             approve = goedkeuren
             approver = goedkeurder
             approverRole = rol van de goedkeurder
@@ -23,7 +26,12 @@ final class ApprovalsLabels {
             call = aanroep
             calls = aanroepen
             code = reden
+            confirm = bevestigen
+            confirmers = bevestigd door
             contract = contract
+            device = apparaat
+            deviceChanged = apparaat gewijzigd
+            devices = apparaten
             done = gelukt
             enrol = inschrijven
             enrolled = ingeschreven
@@ -68,6 +76,9 @@ final class ApprovalsLabels {
             submitter = indiener
             validUntil = geldig tot
             values = waarden
+            vouch = instaan voor
+            vouchers = apparaten van sleutels
+            withdrawDevice = apparaat intrekken
             """;
 
     private ApprovalsLabels() {}

@@ -1,19 +1,12 @@
 package org.tallystick.contract.approvals;
 
-import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.approvals.ApprovalsContract.AlreadyEnrolled;
 import org.tallystick.contract.approvals.ApprovalsContract.Approve;
 import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
-import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
-import org.tallystick.contract.approvals.ApprovalsContract.Enrolled;
-import org.tallystick.contract.approvals.ApprovalsContract.EnrolledAs;
-import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
 import org.tallystick.contract.approvals.ApprovalsContract.NotAsPrepared;
-import org.tallystick.contract.approvals.ApprovalsContract.NotEnrolled;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.OpenTooLong;
 import org.tallystick.contract.approvals.ApprovalsContract.Order;
@@ -32,28 +25,16 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Who counts as a person, and which persons prepare, approve and reject an order.
+ * Which persons prepare, approve and reject an order.
  *
  * <p>A role is checked when its holder's statement arrives, and never again: the key of a browser loses its role at sign-out,
  * and what it has signed must outlast that.
  */
-record SigningRules(OrderBook book, StateMap<Enrolment, EnrolledAs> enrolments, StateMap<AccountId, Office> offices) {
-    void enrol(Enrol call, CallContext context) throws ContractRevert {
-        context.requireRole(ApprovalsContract.REGISTRAR, call.scope(), Amount.ZERO);
-        Enrolment key = new Enrolment(call.scope(), call.account());
-        Optional<Hash> known = enrolments.get(context, key).map(EnrolledAs::person);
-        if (known.isEmpty()) {
-            enrolments.put(context, key, new EnrolledAs(call.person(), context.sender(), context.timestamp()));
-            context.emit(new Enrolled(call.scope(), call.account(), call.person()));
-        } else if (!known.get().equals(call.person())) {
-            throw new ContractRevert(new AlreadyEnrolled(call.account()));
-        }
-    }
-
+record SigningRules(OrderBook book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
     Hash prepare(Prepare call, CallContext context) throws ContractRevert {
         PrepareOrder prepared = context.accept(call.signed());
         Office office = prepared.office();
-        Signatory preparer = signatory(context, call.signed().signer(), office.role(), office.scope());
+        Signatory preparer = confirmedSignatory(context, call.signed().signer(), office.role(), office.scope());
         if (!context.timestamp().isBefore(prepared.expiresAt())) {
             throw new ContractRevert(new OrderExpired(prepared.expiresAt()));
         }
@@ -76,7 +57,7 @@ record SigningRules(OrderBook book, StateMap<Enrolment, EnrolledAs> enrolments, 
         if (!approval.office().equals(office) || !approval.hash().equals(order.hash())) {
             throw new ContractRevert(new NotAsPrepared());
         }
-        Signatory approver = signatory(context, call.signed().signer(), office.approverRole(), office.scope());
+        Signatory approver = confirmedSignatory(context, call.signed().signer(), office.approverRole(), office.scope());
         if (approver.person().equals(order.preparer().person())) {
             throw new ContractRevert(new SamePerson());
         }
@@ -100,14 +81,17 @@ record SigningRules(OrderBook book, StateMap<Enrolment, EnrolledAs> enrolments, 
         }
     }
 
-    /** Only the enrolment in exactly this scope counts: pseudonyms of two scopes cannot be compared. */
+    /** To reject needs no confirmed device, since it gains nothing. */
+    private Signatory confirmedSignatory(CallContext context, AccountId account, String role, String scope)
+            throws ContractRevert {
+        Signatory signatory = signatory(context, account, role, scope);
+        devices.requireDevice(context, scope, account);
+        return signatory;
+    }
+
     private Signatory signatory(CallContext context, AccountId account, String role, String scope)
             throws ContractRevert {
         context.query(new AccessContract.RequireRole(account, role, scope, Amount.ZERO, context.timestamp()));
-        Hash person = enrolments
-                .get(context, new Enrolment(scope, account))
-                .map(EnrolledAs::person)
-                .orElseThrow(() -> new ContractRevert(new NotEnrolled(scope, account)));
-        return new Signatory(account, person, context.timestamp());
+        return new Signatory(account, enrolments.requirePerson(context, scope, account), context.timestamp());
     }
 }

@@ -31,17 +31,18 @@ import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 
 /**
- * Seeded random play. One officer with two keys, the relay and an outsider send whatever they can make up, and replay what a
- * colleague has signed. The outsider is registrar and staff of a scope of its own.
+ * Seeded random play. One officer with two devices and two further logins, the relay, the registrar and an outsider send whatever
+ * they can make up, and replay what a colleague has signed. The outsider is registrar and staff of a scope of its own.
  */
 class LoneOfficerTest {
-    private static final int MOVES = 400;
+    private static final int MOVES = 600;
     private static final Office ROGUE = new Office(OFFICE.role(), "gouda");
 
     private final List<Call<?>> seen = new ArrayList<>();
@@ -71,7 +72,7 @@ class LoneOfficerTest {
 
         assertThat(endings)
                 .as("the play reaches the checks")
-                .contains("SamePerson", "MissingRole", "WrongOrderState", "NeedsApproval", "Run succeeds");
+                .contains("SamePerson", "MissingRole", "NotConfirmed", "Confirm succeeds", "WrongOrderState", "NeedsApproval", "Run succeeds");
     }
 
     /** Leaves an honest order that is done, whose approval and step can be replayed. */
@@ -82,11 +83,14 @@ class LoneOfficerTest {
         bench.admit(ROGUE.account(), "gouda");
         AccountId outsider =
                 bench.grant(bench.admit(bench.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
-        keys = List.of(town.anna, town.officer("anna's phone", "anna"), outsider, town.relay);
-        senders = List.of(town.relay, outsider);
+        keys = List.of(town.anna, town.officer("anna's phone", "anna"), outsider, town.relay,
+                town.signedIn("a login as the colleague", "bram", OFFICE.role(), Terms.UNLIMITED),
+                town.signedIn("a made-up login", "alias", OFFICE.role(), Terms.UNLIMITED));
+        senders = List.of(town.relay, town.registrar, outsider);
         for (AccountId key : keys) {
             bench.decide(new AccessContract.GrantToGuest(new Holder(ROGUE.role(), key, "gouda"), Terms.UNLIMITED));
             bench.call(outsider, new Enrol("gouda", key, key.hash()));
+            bench.decide(new AppointDevice("gouda", key));
         }
         List<Step> honest = List.of(step(new Till.Pay(1)));
         Hash id = town.prepare(town.anna, honest.get(0));
@@ -106,7 +110,7 @@ class LoneOfficerTest {
 
     private Call<?> nextCall() throws ContractRevert {
         Run run = recentRun();
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(16)) {
             case 0, 1 -> prepare();
             case 2, 3, 4 -> new Approve(town.bench.sign(any(keys), approvalOf(run.order())));
             case 5, 6 -> run;
@@ -119,6 +123,9 @@ class LoneOfficerTest {
             case 8 -> forgedApproval(run.order());
             case 9 -> new Enrol(any(List.of(OFFICE.scope(), "gouda", "")), any(keys), person("alias"));
             case 10 -> new Till.Pay(1);
+            case 11 -> town.vouching(any(keys), any(keys));
+            case 12, 13 -> town.confirming(any(keys), any(keys));
+            case 14 -> new AppointDevice(OFFICE.scope(), any(keys));
             default -> any(seen);
         };
     }

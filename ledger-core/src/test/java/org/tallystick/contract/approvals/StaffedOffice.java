@@ -29,6 +29,11 @@ import org.tallystick.contract.approvals.ApprovalsContract.RejectOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.contract.approvals.DeviceRecords.Confirm;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -75,10 +80,25 @@ final class StaffedOffice {
     }
 
     AccountId staff(String key, String person, String role, Terms terms) throws ContractRevert {
+        AccountId account = signedIn(key, person, role, terms);
+        bench.decide(new AppointDevice(SCOPE, account));
+        return account;
+    }
+
+    /** All that a sign-in key can bring about: a role and an enrolment. */
+    AccountId signedIn(String key, String person, String role, Terms terms) throws ContractRevert {
         AccountId account = bench.account(key);
         bench.decide(new AccessContract.GrantToGuest(new Holder(role, account, SCOPE), terms));
         bench.call(registrar, new Enrol(SCOPE, account, person(person)));
         return account;
+    }
+
+    Vouch vouching(AccountId device, AccountId key) {
+        return new Vouch(bench.sign(device, new VouchFor(SCOPE, key, number++, tomorrow(), Optional.empty())));
+    }
+
+    Confirm confirming(AccountId signer, AccountId device) {
+        return new Confirm(bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, tomorrow(), Optional.empty())));
     }
 
     Instant tomorrow() {

@@ -21,6 +21,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.model.AccountId;
@@ -100,7 +101,8 @@ final class BenchAuthority {
                 guest(office.role(), preparer, office),
                 guest(office.approverRole(), approver, office),
                 new Enrol(office.scope(), preparer, preparer.hash()),
-                new Enrol(office.scope(), approver, approver.hash())));
+                new Enrol(office.scope(), approver, approver.hash()),
+ new AppointDevice(office.scope(), preparer), new AppointDevice(office.scope(), approver)));
     }
 
     private static AccessContract.GrantToGuest guest(String role, AccountId account, Office office) {

@@ -3,6 +3,7 @@ package org.tallystick.application;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.AccountId;
 
 /** Who may call an operation. Others are refused with {@code NotAllowed}. Immutable. */
@@ -44,6 +45,21 @@ public final class Access {
         return new Access(
                 (kit, caller) -> any.stream().anyMatch(role -> kit.hasRole(caller, role))
                         && kit.personOf(caller).isPresent(),
+                0);
+    }
+
+    /**
+     * As {@link #staff}, on a confirmed device: a key that the sign-in key or the provider cannot make alone. Other keys of the staff
+     * are refused with {@code NotConfirmed}, unless a rule before this one in an {@link #or} accepts them.
+     */
+    public static Access confirmedStaff(String... roles) {
+        Access staff = staff(roles);
+        return new Access(
+                (kit, caller) -> {
+                    boolean isStaff = staff.accepts(kit, caller);
+                    Operation.require(!isStaff || kit.query(new IsConfirmed(kit.organisation(), caller)), "NotConfirmed");
+                    return isStaff;
+                },
                 0);
     }
 

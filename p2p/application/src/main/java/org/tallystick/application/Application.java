@@ -10,7 +10,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.internal.ApplicationService;
 import org.tallystick.application.signin.StaffSignIn;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.NodeApplication;
@@ -139,9 +138,7 @@ public abstract class Application implements NodeApplication {
     public List<Call<?>> mandate(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger);
         if (hasStaff()) {
-            mandate.signIn(
-                    AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey()),
-                    staffRoles().toArray(String[]::new));
+            mandate.signIn(values,                    staffRoles().toArray(String[]::new));
         }
         amendMandate(mandate);
         return mandate.calls();

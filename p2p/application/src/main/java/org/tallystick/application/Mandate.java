@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.internal.signin.MadeUpDevice;
+import org.tallystick.application.internal.signin.SignInOptions;
 import org.tallystick.application.internal.signin.StaffRoles;
+import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit;
@@ -14,13 +17,13 @@ import org.tallystick.contract.access.AccessContract.Grant;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
-import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
@@ -132,8 +135,8 @@ public final class Mandate {
     }
 
     /**
-     * Admits the key that signs staff in. It becomes registrar, and administers the staff's roles and the gateway's readers by
-     * their names with {@code -admin}. The clerk may mark a person as shut out.
+     * Admits the key that signs staff in. It becomes registrar, and administers the staff's roles by their names with
+     * {@code -admin}, all in the organisation's scope only. The clerk may mark a person as shut out.
      */
     public Mandate signIn(AccountId key, String... staffRoles) {
         account(key, ApprovalsContract.REGISTRAR);
@@ -141,9 +144,19 @@ public final class Mandate {
             rights.add(new AccessContract.SetAdminRole(role, role + "-admin"));
             grant(key, role + "-admin");
         }
-        rights.add(new AccessContract.SetAdminRole(HttpGateway.ROLE, StaffRoles.READER_ADMIN));
-        rights.add(new Grant(new Holder(StaffRoles.READER_ADMIN, key, AccessContract.EVERYWHERE), Terms.UNLIMITED));
         rights.add(new AccessContract.SetAdminRole(StaffRoles.SHUT_OUT, DossierContract.CLERK));
+        return this;
+    }
+
+    /** The same for the sign-in of {@link StaffSignIn#fromSettings}, with its {@linkplain #madeUpStaff made-up persons} if it has any. */
+    public Mandate signIn(Values values, String... staffRoles) {
+        return signIn(AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey()), staffRoles)
+                .madeUpStaff(new SignInOptions(values).madeUpNames().toArray(String[]::new));
+    }
+
+    /** Confirms the devices of persons of the made-up provider. Their keys are no secret, so this is for trials only. */
+    public Mandate madeUpStaff(String... names) {
+        Stream.of(names).forEach(name -> rights.add(new AppointDevice(organisation, MadeUpDevice.of(name).account())));
         return this;
     }
 

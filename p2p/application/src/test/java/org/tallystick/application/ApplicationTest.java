@@ -21,6 +21,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract.Grant;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.crypto.Identity;
@@ -119,6 +120,16 @@ class ApplicationTest {
     void aLedgerWithMembersAdmitsServiceSignInAndOffice() {
         assertThat(all(mandateOn(genesis("town").closedNetwork()), AdmitAccount.class))
                 .hasSize(3);
+    }
+
+    @Test
+    void onlyTheMadeUpProviderHasItsDevicesInTheMandate() {
+        options.put("sign-in.made-up-persons", "Anna=officer; Bram=officer; Bram=manager");
+        options.put("sign-in.provider", "https://login.example");
+        assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).isEmpty();
+
+        options.put("sign-in.provider", "made-up");
+        assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test

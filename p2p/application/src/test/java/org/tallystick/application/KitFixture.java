@@ -31,6 +31,7 @@ import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
@@ -236,7 +237,7 @@ public final class KitFixture implements AutoCloseable {
         return Sha256.hash(Bytes.utf8(name));
     }
 
-    /** A new key of a person, enrolled and with a role at a node's organisation. The name is not filed. */
+    /** A new key of a person, enrolled, confirmed and with a role at a node's organisation. The name is not filed. */
     public ApplicationClient staff(int node, String name, String role) {
         ApplicationClient client = stranger(node);
         String scope = cluster.name(node);
@@ -249,7 +250,13 @@ public final class KitFixture implements AutoCloseable {
                                 new Terms(Optional.of(clock().instant().plus(Duration.ofDays(365))), Amount.ZERO)))
                 .join()
                 .resultOrThrow();
+        appoint(node, client.account());
         return client;
+    }
+
+    /** Has the governor confirm a key as a device. */
+    public synchronized void appoint(int node, AccountId key) {
+        decide(List.of(new AppointDevice(cluster.name(node), key)));
     }
 
     /** Moves the clocks of all nodes and clients on. */

@@ -399,6 +399,8 @@ class OneOrganisationTest {
                         approver,
                         key);
 
+        fixture.appoint(0, approver);
+
         // Another relays the approval and the first step, as an earlier process of the service would have.
         registrar
                 .callAll(

@@ -16,7 +16,9 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.http.GatewayCertificate;
 import org.tallystick.gateway.internal.http.GatewayServer;
@@ -24,13 +26,14 @@ import org.tallystick.gateway.internal.http.GatewaySettings;
 import org.tallystick.gateway.internal.http.TrustedProxies;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
  * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.
  *
  * <p>Only health and the files of the page are public. All else is for governors, for the accounts named with {@link #reader},
- * and for those with the role {@link #ROLE}. Lists come from the node's {@link Projection}.
+ * and for those with the role {@link #ROLE} or a {@link #readerRole}. Lists come from the node's {@link Projection}.
  *
  * <p>A gateway can be started once. After that the methods that configure it throw {@link IllegalStateException}, and the others
  * may be called on any thread.
@@ -42,6 +45,7 @@ public final class HttpGateway implements LedgerService {
     private final String host;
     private final int port;
     private final Set<AccountId> readers = new HashSet<>();
+    private final List<LocalReaders.ScopedRole> readerRoles = new ArrayList<>();
     private final Set<AccessScope> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
@@ -136,6 +140,17 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
+     * Lets the holders of a role read everything here, such as the staff of this node's organisation. Unlike {@link #ROLE}, it
+     * opens no other gateway.
+     *
+     * @throws IllegalArgumentException for what is no role or no scope of the contract {@code access}
+     */
+    public HttpGateway readerRole(String role, String scope) {
+        AccessContract.Holder checked = new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope);
+        return configure(() -> readerRoles.add(new LocalReaders.ScopedRole(checked.role(), checked.scope())));
+    }
+
+    /**
      * Opens a part to clients that have not signed in.
      *
      * @param scope {@code ""} for all; {@code metrics}; {@code personal} for attachments, which still need a signed-in reader;
@@ -199,7 +214,7 @@ public final class HttpGateway implements LedgerService {
                 addresses,
                 origins,
                 new TrustedProxies(proxies),
-                readers,
+                new LocalReaders(readers, readerRoles),
                 publicScopes,
                 limits,
                 application);

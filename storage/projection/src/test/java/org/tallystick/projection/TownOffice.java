@@ -20,6 +20,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -43,7 +44,8 @@ public final class TownOffice {
                 guest(OFFICE.role(), Town.id(ANNA)),
                 guest(OFFICE.role(), Town.id(BRAM)),
                 new Enrol(OFFICE.scope(), Town.id(ANNA), Town.id(ANNA).hash()),
-                new Enrol(OFFICE.scope(), Town.id(BRAM), Town.id(BRAM).hash()));
+                new Enrol(OFFICE.scope(), Town.id(BRAM), Town.id(BRAM).hash()),
+ new AppointDevice(OFFICE.scope(), Town.id(ANNA)), new AppointDevice(OFFICE.scope(), Town.id(BRAM)));
     }
 
     private static Call<?> guest(String role, AccountId account) {

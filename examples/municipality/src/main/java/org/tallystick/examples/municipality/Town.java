@@ -30,13 +30,13 @@ public final class Town {
     public static final String AUDITOR = "auditor";
 
     /** Officers. */
-    public static final Access OFFICERS = Access.staff(OFFICER);
+    public static final Access OFFICERS = Access.confirmedStaff(OFFICER);
 
     /** Auditors. */
     public static final Access AUDITORS = Access.staff(AUDITOR);
 
     /** Officers at the town's node, and auditors at theirs. */
-    public static final Access STAFF = Access.staff(OFFICER, AUDITOR);
+    public static final Access STAFF = OFFICERS.or(AUDITORS);
 
     private final Kit kit;
     private final TownSettings settings;

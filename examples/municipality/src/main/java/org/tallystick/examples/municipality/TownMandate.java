@@ -5,12 +5,9 @@ import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Application;
 import org.tallystick.application.Mandate;
-import org.tallystick.application.signin.StaffSignIn;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
@@ -33,15 +30,14 @@ final class TownMandate {
     /** The calls for the organisation whose settings these are. */
     static List<Call<?>> calls(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger).keepFor(RETENTION_DAYS).callOffWithin(CALL_OFF_HOURS);
-        AccountId signIn = AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey());
         if (!values.text(Application.AUDITS).isEmpty()) {
-            return mandate.signIn(signIn, Town.AUDITOR).calls();
+            return mandate.signIn(values, Town.AUDITOR).calls();
         }
         List<PublicKey> listedHolders = Stream.of(Application.ORGANISATION, Application.SECOND_HOLDER, AUDITOR.key())
                 .map(option -> Mandate.nodeOf(option, values, ledger))
                 .distinct()
                 .toList();
-        return mandate.signIn(signIn, Town.OFFICER)
+        return mandate.signIn(values, Town.OFFICER)
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .listedHolders(listedHolders)
                 .calls();

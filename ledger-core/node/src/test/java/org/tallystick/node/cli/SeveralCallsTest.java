@@ -125,6 +125,7 @@ class SeveralCallsTest {
         for (AccountId officer : staff) {
             run(grant + "officer holder.account=" + officer, Exit.OK);
             run("call approvals Enrol scope= account=" + officer + " person=" + officer, Exit.OK);
+            run("propose call approvals AppointDevice scope= device=" + officer, Exit.OK);
         }
         Hash hash = ApprovalsContract.hashOf(steps);
         Instant end = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusSeconds(3_600);

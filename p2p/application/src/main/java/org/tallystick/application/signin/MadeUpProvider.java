@@ -15,7 +15,8 @@ import org.tallystick.application.signin.StaffSignIn.SignedIn;
 
 /**
  * A provider for demonstrations and tests. <b>It checks nothing</b>: a visitor picks one of some made-up persons, and every page
- * then says so. An application does not start with it on a gateway that other machines can reach. Immutable.
+ * then says so. Each has a made-up device, which {@link org.tallystick.application.Mandate#madeUpStaff} confirms.
+ * An application does not start with it on a gateway that other machines can reach. Immutable.
  */
 public final class MadeUpProvider implements IdentityProvider {
     private final Map<String, Set<String>> groupsByName;

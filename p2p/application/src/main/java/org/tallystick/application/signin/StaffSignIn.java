@@ -18,8 +18,12 @@ import org.tallystick.application.internal.signin.SignInDesk;
 import org.tallystick.application.internal.signin.SignInOptions;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Signed;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
@@ -29,8 +33,9 @@ import org.tallystick.node.NodeApplication;
 
 /**
  * Signs in the staff of the organisation that runs a node. A browser makes a key, and a provider names its user. The sign-in key
- * then enrols that key under the person's pseudonym, and grants it roles with an end. {@code ledger-core/docs/run/sign-in.md}
- * describes it all. The governors give the key its rights by {@link org.tallystick.application.Mandate#signIn}.
+ * then enrols that key under the person's pseudonym, and grants it roles with an end. It signs orders only if a confirmed device
+ * vouches for it. {@code ledger-core/docs/run/sign-in.md} describes it all.
+ * The governors give the key its rights by {@link org.tallystick.application.Mandate#signIn}.
  *
  * <p>Set it up on one thread, and then {@link #install} it. A value that is out of bounds throws {@link IllegalArgumentException}.
  */
@@ -44,6 +49,7 @@ public final class StaffSignIn {
     /** The most roles of an organisation's staff. */
     public static final int MAX_ROLES = 8;
 
+    private static final int DEVICE_WRITES_A_MINUTE = 10;
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(1);
     private static final Duration MAX_LIFETIME = Duration.ofHours(24);
     private static final Duration REMOVAL_INTERVAL = Duration.ofHours(1);
@@ -97,6 +103,18 @@ public final class StaffSignIn {
     /** Ends a {@link ShutOut} of another person early. */
     public record LetBackIn(Hash person) implements Operation.Write<Void> {}
 
+    /** Relays that the browser's device vouches for the caller's key. */
+    public record SubmitVouching(Signed<VouchFor> signed) implements Operation.Write<Void> {}
+
+    /** Relays that the caller confirms a device. */
+    public record SubmitConfirmation(Signed<ConfirmDevice> signed) implements Operation.Write<Void> {}
+
+    /** Withdraws a device of the caller, or of a person whom another than the caller has shut out. */
+    public record RetireDevice(AccountId device) implements Operation.Write<Void> {}
+
+    /** A lasting key of a person, and since when it has its state. */
+    public record StaffDevice(AccountId device, DeviceState state, Instant since) {}
+
     /**
      * Lists the 5,000 persons who have last enrolled a key.
      *
@@ -108,11 +126,11 @@ public final class StaffSignIn {
      * A person who has been enrolled.
      *
      * @param since the first sign-in
-     * @param keys how many have been enrolled
+     * @param keys how many have been enrolled, devices included
      * @param roles those that a key of the person has now; empty while signed out
      */
     public record StaffMember(
-            Staff staff, Instant since, int keys, List<String> roles, Optional<Instant> shutOutUntil) {}
+            Staff staff, Instant since, int keys, List<String> roles, Optional<Instant> shutOutUntil, List<StaffDevice> devices) {}
 
     /** Lists the last 200 roles that the keys of a person have got, the newest first. */
     public record ListSignIns(boolean ofAudited, Hash person) implements Operation.Read<List<PastSignIn>> {}
@@ -189,7 +207,7 @@ public final class StaffSignIn {
     }
 
     /**
-     * Adds the operations to an application. Later changes of this object have no effect.
+     * Adds the operations to an application, and lets the staff read at its gateway. Later changes of this object have no effect.
      *
      * @throws IllegalStateException without roles, with the service's own key, and for a {@link MadeUpProvider} in public
      */
@@ -209,9 +227,13 @@ public final class StaffSignIn {
         application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
         application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::shutOut : desk::shutOutColleague);
         application.act(LetBackIn.class, supervisors, desk::letBackIn);
+        application.act(SubmitVouching.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::vouch);
+        application.act(SubmitConfirmation.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::confirm);
+        application.act(RetireDevice.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::withdraw);
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));
         application.every(REMOVAL_INTERVAL, clerk -> desk.removeEndedRoles());
+        application.setup().gateway().ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
     }
 
     private void requireFit(Application.Definition application) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Kit;
@@ -38,14 +42,32 @@ import org.tallystick.application.signin.StaffSignIn.LetBackIn;
 import org.tallystick.application.signin.StaffSignIn.ListSignIns;
 import org.tallystick.application.signin.StaffSignIn.ListStaff;
 import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.RetireDevice;
 import org.tallystick.application.signin.StaffSignIn.ShutOut;
 import org.tallystick.application.signin.StaffSignIn.SignOut;
 import org.tallystick.application.signin.StaffSignIn.SignedIn;
+import org.tallystick.application.signin.StaffSignIn.StaffDevice;
 import org.tallystick.application.signin.StaffSignIn.StaffMember;
+import org.tallystick.application.signin.StaffSignIn.SubmitConfirmation;
+import org.tallystick.application.signin.StaffSignIn.SubmitVouching;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Revoke;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** The operations at a town's node and at its auditor's. Each test has persons of its own. */
@@ -58,6 +80,8 @@ class StaffSignInTest {
     private volatile MadeUpProvider persons = new MadeUpProvider().with("Head", "heads");
     private KitFixture nodes;
     private Kit town;
+
+    public record OpenDesk() implements Operation.Read<Boolean> {}
 
     private static final class Defined extends Application {
         private final Consumer<Definition> definition;
@@ -103,6 +127,7 @@ class StaffSignInTest {
             signIn.supervisor("auditor");
         }
         signIn.install(application);
+        application.read(OpenDesk.class, Access.confirmedStaff("officer"), (open, request) -> true);
     }
 
     @BeforeAll
@@ -191,7 +216,7 @@ class StaffSignInTest {
         home.call(new SignOut());
 
         assertRefused(home, FOR_STAFF, "NotAllowed");
-        assertThat(holdersOf("reader")).contains(office.account()).doesNotContain(home.account());
+        assertThat(holdersOf("officer")).contains(office.account()).doesNotContain(home.account());
         ApplicationClient auditor = signedIn(AUDITOR, "Head");
         assertThat(listed(auditor, cor).staff().name()).isEqualTo("Cor");
         assertThat(listed(auditor, cor).roles()).containsExactly("officer");
@@ -236,6 +261,101 @@ class StaffSignInTest {
         jet.call(new ShutOut(staffOf(rogue).person(), 30));
         jet.call(new LetBackIn(staffOf(rogue).person()));
         jet.call(new ShutOut(ivo, 1));
+    }
+
+    private <S extends Statement> Signed<S> signed(S statement, String key) {
+        return nodes.ledger(TOWN)
+                .state()
+                .codec(Vouch.class)
+                .sign(nodes.ledger(TOWN).chainId(), statement, nodes.account(TOWN, key), nodes.key(TOWN, key));
+    }
+
+    /** Signs in with the key of the person's name, on the device of that name. */
+    private ApplicationClient officerOnADevice(String name) {
+        persons = persons.with(name, "welfare");
+        ApplicationClient client = nodes.client(TOWN, nodes.key(TOWN, name));
+        MadeUpProvider.signIn(client, name);
+        client.call(vouching("Assen", name, client.account()));
+        return client;
+    }
+
+    private SubmitVouching vouching(String scope, String name, AccountId key) {
+        VouchFor statement = new VouchFor(scope, key, 1, town.now().plusSeconds(300), Optional.empty());
+        return new SubmitVouching(signed(statement, "device of " + name));
+    }
+
+    private AccountId deviceOf(String name) {
+        return nodes.account(TOWN, "device of " + name);
+    }
+
+    private SubmitConfirmation confirmation(String by, String name) {
+        return new SubmitConfirmation(signed(
+                new ConfirmDevice("Assen", deviceOf(name), 1, town.now().plusSeconds(300), Optional.empty()), by));
+    }
+
+    @Test
+    void twoColleaguesConfirmADeviceAndTwoWithdrawIt() {
+        ApplicationClient kees = officerOnADevice("Kees");
+        ApplicationClient lot = officerOnADevice("Lot");
+        ApplicationClient mia = officerOnADevice("Mia");
+        assertRefused(kees, confirmation("Kees", "Mia"), "NotConfirmed");
+        nodes.appoint(TOWN, deviceOf("Kees"));
+        nodes.appoint(TOWN, deviceOf("Lot"));
+
+        kees.call(confirmation("Kees", "Mia"));
+        assertRefused(mia, new OpenDesk(), "NotConfirmed");
+        assertRefused(mia, confirmation("Lot", "Mia"), "NotAllowed");
+        lot.call(confirmation("Lot", "Mia"));
+        assertThat(mia.call(new OpenDesk())).isTrue();
+        assertRefused(nodes.stranger(TOWN), new OpenDesk(), "NotAllowed");
+
+        ApplicationClient head = signedIn(TOWN, "Head");
+        Staff dismissed = staffOf(mia);
+        assertRefused(kees, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
+        head.call(new ShutOut(dismissed.person(), 1));
+        assertRefused(head, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
+        kees.call(new RetireDevice(deviceOf("Mia")));
+        assertThat(listed(kees, dismissed).devices()).extracting(StaffDevice::state).containsExactly(DeviceState.WITHDRAWN);
+
+        kees.call(new RetireDevice(deviceOf("Kees")));
+        assertRefused(kees, new OpenDesk(), "NotConfirmed");
+        assertRefused(kees, vouching("Assen", "Kees", lot.account()), "NotAllowed");
+        assertRefused(kees, vouching("Assen/sport", "Kees", kees.account()), "NotAllowed");
+    }
+
+    private int statusOfTheLedger(int node, String key) throws IOException {
+        URI gateway = nodes.address(node);
+        ReaderStatement statement = ReaderStatement.sign(
+                town.ledger().chainId(), gateway, nodes.account(TOWN, key), town.now().plusSeconds(60), nodes.key(TOWN, key));
+        HttpURLConnection connection = (HttpURLConnection) gateway.resolve("/v1/blocks/1").toURL().openConnection();
+        try {
+            connection.setRequestProperty("Authorization", statement.header());
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    @Test
+    void theSignInKeyOpensTheLedgerAtItsOwnOrganisationOnly() throws IOException {
+        AccountId noor = officerOnADevice("Noor").account();
+        nodes.appoint(TOWN, noor); // also waits for the auditor's node
+        Holder everywhere = new Holder(HttpGateway.ROLE, noor, AccessContract.EVERYWHERE);
+        Terms anHour = new Terms(Optional.of(town.now().plusSeconds(3_600)), Amount.ZERO);
+
+        assertThat(statusOfTheLedger(TOWN, "Noor")).isEqualTo(200);
+        assertThat(statusOfTheLedger(AUDITOR, "Noor")).isEqualTo(403);
+        for (Call<Void> call : List.of(
+                new GrantToGuest(everywhere, anHour),
+                new Revoke(everywhere),
+                new GrantToGuest(new Holder("auditor", noor, "Audit"), anHour))) {
+            assertThatThrownBy(() -> town.ledger()
+                            .account(nodes.key(TOWN, StaffSignIn.SIGNER))
+                            .call(call)
+                            .join()
+                            .resultOrThrow())
+                    .isInstanceOfSatisfying(RevertedException.class, e -> assertThat(e.code()).isEqualTo("MissingRole"));
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.tallystick.application.internal.signin;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
@@ -19,10 +20,18 @@ import org.tallystick.application.signin.StaffSignIn.LetBackIn;
 import org.tallystick.application.signin.StaffSignIn.ListSignIns;
 import org.tallystick.application.signin.StaffSignIn.ListStaff;
 import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.RetireDevice;
 import org.tallystick.application.signin.StaffSignIn.ShutOut;
 import org.tallystick.application.signin.StaffSignIn.SignInStart;
 import org.tallystick.application.signin.StaffSignIn.SignedIn;
 import org.tallystick.application.signin.StaffSignIn.StaffMember;
+import org.tallystick.application.signin.StaffSignIn.SubmitConfirmation;
+import org.tallystick.application.signin.StaffSignIn.SubmitVouching;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.approvals.DeviceRecords.Confirm;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -85,7 +94,11 @@ public final class SignInDesk {
         String name = StaffNames.cleaned(authenticated.name());
         StaffNames.keep(kit.dossiersOf(kit.organisation()), request, person, name);
         Instant until = kit.now().plus(lifetime);
-        signInKey.send(List.of(roles.signIn(key, person, granted, until)));
+        List<Call<?>> calls = new ArrayList<>(roles.signIn(key, person, granted, until));
+        if (provider instanceof MadeUpProvider) {
+            calls.add(MadeUpDevice.of(authenticated.name()).vouchFor(key, kit));
+        }
+        signInKey.send(List.of(calls));
         // This grants and then reads the mark; shutOut marks and then reads the grants. So one of them sees the other.
         if (isShutOut(person)) {
             signOut(key);
@@ -128,14 +141,43 @@ public final class SignInDesk {
         request.call(roles.letBackIn(letBackIn.person()));
     }
 
+    public void vouch(SubmitVouching write, WriteRequest request) {
+        VouchFor statement = write.signed().statement();
+        Operation.require(statement.scope().equals(kit.organisation()), "NotAllowed");
+        Operation.require(statement.account().equals(request.caller()), "NotAllowed");
+        sendOne(new Vouch(write.signed()));
+    }
+
+    public void confirm(SubmitConfirmation write, WriteRequest request) {
+        Operation.require(write.signed().statement().scope().equals(kit.organisation()), "NotAllowed");
+        Operation.require(write.signed().signer().equals(request.caller()), "NotAllowed");
+        sendOne(new Confirm(write.signed()));
+    }
+
+    /** Only two persons bring a device back, so one alone must not take those of all colleagues: it takes a shut-out by another. */
+    public void withdraw(RetireDevice write, WriteRequest request) {
+        Hash holder = kit.personOf(write.device()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Hash caller = request.staff().orElseThrow().person();
+        Operation.require(
+                holder.equals(caller) || (isShutOut(holder) && !lists.keptOutBy(caller).contains(holder)),
+                "ShutOutFirst");
+        sendOne(new WithdrawDevice(kit.organisation(), write.device()));
+    }
+
+    private void sendOne(Call<?> call) {
+        signInKey.send(List.of(List.of(call)));
+    }
+
     private void signOutEverywhere(Hash person) {
         signInKey.send(lists.keysWithRoles(person).stream().map(roles::signOut).toList());
     }
 
     /** Removes the roles of browsers that never signed out, which would otherwise stay in the state for good. */
     public void removeEndedRoles() {
-        List<AccountId> ended = lists.keysEndedBefore(kit.now().minus(REMOVAL_DELAY), MAX_REMOVALS_AT_ONCE);
-        signInKey.send(ended.stream().map(roles::signOut).toList());
+        for (String role : roles.all()) {
+            List<AccountId> ended = lists.keysEndedBefore(role, kit.now().minus(REMOVAL_DELAY), MAX_REMOVALS_AT_ONCE);
+            signInKey.send(ended.stream().map(roles::signOut).toList());
+        }
     }
 
     public List<StaffMember> staff(ListStaff list) {

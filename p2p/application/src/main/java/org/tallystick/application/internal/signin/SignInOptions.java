@@ -96,6 +96,17 @@ public final class SignInOptions {
         return signIn;
     }
 
+    /** The persons of the made-up provider; none with any other. */
+    public List<String> madeUpNames() {
+        if (!values.text(PROVIDER.key()).equals(MADE_UP)) {
+            return List.of();
+        }
+        return values.read(PERSONS.key(), SignInOptions::assignments).stream()
+                .map(Assignment::name)
+                .distinct()
+                .toList();
+    }
+
     private static List<Assignment> assignments(String text) {
         return Stream.of(text.split(";"))
                 .map(String::strip)

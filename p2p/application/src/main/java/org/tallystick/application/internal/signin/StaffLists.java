@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Staff;
 import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.StaffDevice;
 import org.tallystick.application.signin.StaffSignIn.StaffMember;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -39,6 +40,7 @@ final class StaffLists {
     List<StaffMember> members(String organisation) {
         Map<Hash, List<String>> roles = presentRoles(organisation);
         Map<Hash, Instant> shutOut = shutOut(organisation);
+        Map<Hash, List<StaffDevice>> devices = devices(organisation);
         record Enrolled(Hash person, Instant first, int keys) {}
         String sql = "select e.person, min(e.since), count(*)" + ENROLMENTS
                 + "where e.scope = ? group by e.person order by max(e.since_ms) desc limit " + MAX_MEMBERS;
@@ -50,7 +52,8 @@ final class StaffLists {
                         enrolled.first(),
                         enrolled.keys(),
                         roles.getOrDefault(enrolled.person(), List.of()),
-                        Optional.ofNullable(shutOut.get(enrolled.person()))))
+                        Optional.ofNullable(shutOut.get(enrolled.person())),
+ devices.getOrDefault(enrolled.person(), List.of())))
                 .toList();
     }
 
@@ -129,11 +132,28 @@ final class StaffLists {
         return kit.lists().select(sql, StaffLists::account, kit.organisation(), person);
     }
 
-    /** Some keys of this organisation whose sign-in has ended before a time, and still stands in the state. */
-    List<AccountId> keysEndedBefore(Instant time, int max) {
+    /** Some keys of this organisation whose role has ended before a time, and still stands in the state. */
+    List<AccountId> keysEndedBefore(String role, Instant time, int max) {
         String sql = "select e.account" + WITH_HOLDERS
-                + "where e.scope = ? and h.role = ? and h.scope = '' and h.until_ms < ? limit " + max;
-        return kit.lists().select(sql, StaffLists::account, kit.organisation(), HttpGateway.ROLE, time.toEpochMilli());
+                + "where e.scope = ? and h.role = ? and h.scope = e.scope and h.until_ms < ? limit " + max;
+        return kit.lists().select(sql, StaffLists::account, kit.organisation(), role, time.toEpochMilli());
+    }
+
+    /** The devices of each person: the confirmed ones first, and then the newest. */
+    private Map<Hash, List<StaffDevice>> devices(String organisation) {
+        String sql = "select e.person, d.account, d.state, d.since" + ENROLMENTS
+                + "join ledger_approvals_devices d on d.scope = e.scope and d.account = e.account where e.scope = ?"
+                + " order by case when d.state = 'CONFIRMED' then 0 else 1 end, d.since_ms desc limit " + MAX_MEMBERS;
+        return kit
+                .lists()
+                .select(sql, row -> Map.entry(hash(row, 1), device(row)), organisation)
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    private static StaffDevice device(ResultSet row) throws SQLException {
+        return new StaffDevice(new AccountId(hash(row, 2)), DeviceState.valueOf(row.getString(3)), time(row, 4));
     }
 
     private long nowMillis() {

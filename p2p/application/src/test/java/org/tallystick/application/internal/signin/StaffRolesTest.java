@@ -21,7 +21,6 @@ class StaffRolesTest {
     private static final AccountId KEY = new AccountId(Hash.ofWords(1, 0, 0, 0));
     private static final Holder OFFICER = new Holder("officer", KEY, "Assen");
     private static final Holder MANAGER = new Holder("manager", KEY, "Assen");
-    private static final Holder READER = new Holder("reader", KEY, "");
 
     private final StaffRoles roles =
             new StaffRoles("Assen", Map.of("officer", Set.of("welfare", "heads"), "manager", Set.of("heads")));
@@ -41,12 +40,11 @@ class StaffRolesTest {
                 .containsExactly(
                         new Enrol("Assen", KEY, Hash.ZERO),
                         new Revoke(MANAGER),
-                        new GrantToGuest(OFFICER, terms),
-                        new GrantToGuest(READER, terms));
+                        new GrantToGuest(OFFICER, terms));
     }
 
     @Test
     void signingOutRevokesAll() {
-        assertThat(roles.signOut(KEY)).containsExactly(new Revoke(MANAGER), new Revoke(OFFICER), new Revoke(READER));
+        assertThat(roles.signOut(KEY)).containsExactly(new Revoke(MANAGER), new Revoke(OFFICER));
     }
 }

@@ -1,14 +1,15 @@
 package org.tallystick.gateway.internal.access;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.internal.access.LocalReaders.ScopedRole;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.AccountId;
@@ -21,12 +22,11 @@ final class ReaderRights {
     private static final String GUESTS_OF_GOVERNORS = "/";
 
     private final Ledger ledger;
-    private final Set<AccountId> namedReaders;
+    private final LocalReaders local;
 
-    /** @param namedReaders the accounts that the operator lets read everything */
-    ReaderRights(Ledger ledger, Set<AccountId> namedReaders) {
+    ReaderRights(Ledger ledger, LocalReaders local) {
         this.ledger = ledger;
-        this.namedReaders = Set.copyOf(namedReaders);
+        this.local = local;
     }
 
     AccessDecision decide(AccountId account, AccessScope scope) {
@@ -35,29 +35,34 @@ final class ReaderRights {
         }
         CompletableFuture<Optional<String>> organisation =
                 organisationOf(account); // first, to wait for two answers at once
-        boolean mayRead = namedReaders.contains(account) || hasRole(account, HttpGateway.ROLE, scope);
-        return new AccessDecision(account, mayRead, payerOf(account, organisation.join(), mayRead, scope));
+        boolean isNamed = local.accounts().contains(account);
+        Optional<ScopedRole> role = isNamed ? Optional.empty() : readingRole(account, scope);
+        return new AccessDecision(account, isNamed || role.isPresent(), payerOf(account, organisation.join(), role));
+    }
+
+    private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
+        ScopedRole reader = new ScopedRole(HttpGateway.ROLE, scope.grantable().path());
+        return Stream.concat(Stream.of(reader), local.roles().stream())
+                .filter(role -> hasRole(account, role))
+                .findFirst();
     }
 
     private Optional<GatewayPayer> payerOf(
-            AccountId account, Optional<String> organisation, boolean mayRead, AccessScope scope) {
+            AccountId account, Optional<String> organisation, Optional<ScopedRole> role) {
         if (organisation.isPresent() && isStopperOf(organisation.get(), account)) {
             return Optional.of(GatewayPayer.of(Tier.RESERVED, organisation.get(), account));
-        } else if (namedReaders.contains(account) || (mayRead && !hasOrganisations())) {
+        } else if (local.accounts().contains(account) || (role.isPresent() && !hasOrganisations())) {
             return Optional.of(GatewayPayer.alone(Tier.MEMBER, account));
         } else if (organisation.isPresent()) {
             return Optional.of(GatewayPayer.of(Tier.MEMBER, organisation.get(), account));
-        } else if (mayRead) {
-            return Optional.of(GatewayPayer.of(Tier.MEMBER, groupOfGuest(account, scope), account));
         }
-        return Optional.empty();
+        return role.map(held -> GatewayPayer.of(Tier.MEMBER, groupOfGuest(account, held), account));
     }
 
     /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
-    private String groupOfGuest(AccountId guest, AccessScope scope) {
-        AccessContract.RequireRole role = roleQuery(guest, HttpGateway.ROLE, scope);
+    private String groupOfGuest(AccountId guest, ScopedRole role) {
         Optional<AccountId> sponsor =
-                ledger.query(new AccessContract.SponsorOf(role)).join();
+                ledger.query(new AccessContract.SponsorOf(roleQuery(guest, role))).join();
         return sponsor.flatMap(account -> organisationOf(account).join()).orElse(GUESTS_OF_GOVERNORS);
     }
 
@@ -80,20 +85,20 @@ final class ReaderRights {
 
     /** The scope of a stopper's role is the name of its organisation. */
     private boolean isStopperOf(String organisation, AccountId account) {
-        return hasRole(account, AccessContract.STOPPER, new AccessScope(organisation));
+        return hasRole(account, new ScopedRole(AccessContract.STOPPER, organisation));
     }
 
     /** The query for a role reverts when the account lacks it. A ledger without the contract {@code access} has no roles. */
-    private boolean hasRole(AccountId account, String role, AccessScope scope) {
+    private boolean hasRole(AccountId account, ScopedRole role) {
         Optional<ContractCodec> access = ledger.state().codec(AccessContract.ID);
         if (access.isEmpty()) {
             return false;
         }
-        Bytes query = access.get().encode(roleQuery(account, role, scope));
+        Bytes query = access.get().encode(roleQuery(account, role));
         return ledger.state().query(AccessContract.ID, query).join() instanceof QueryResult.Answer;
     }
 
-    private AccessContract.RequireRole roleQuery(AccountId account, String role, AccessScope scope) {
-        return new AccessContract.RequireRole(account, role, scope.grantable().path(), Amount.ZERO, ledger.now());
+    private AccessContract.RequireRole roleQuery(AccountId account, ScopedRole role) {
+        return new AccessContract.RequireRole(account, role.name(), role.scope(), Amount.ZERO, ledger.now());
     }
 }

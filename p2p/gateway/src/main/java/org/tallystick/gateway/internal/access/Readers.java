@@ -45,13 +45,10 @@ public final class Readers {
     private final FairWorker strangersWorker;
     private final FairWorker knownReadersWorker;
 
-    /**
-     * @param namedReaders the accounts that may read everything, whatever their roles
-     * @param publicScopes what every client may read
-     */
+    /** @param publicScopes what every client may read */
     public Readers(
             Ledger ledger,
-            Set<AccountId> namedReaders,
+            LocalReaders local,
             Set<AccessScope> publicScopes,
             NodeRuntime runtime,
             WorkBudgets budgets) {
@@ -59,7 +56,7 @@ public final class Readers {
         this.publicScopes = Set.copyOf(publicScopes);
         this.nanoTime = runtime::nanoTime;
         this.verifier = new StatementVerifier(ledger);
-        this.rights = new ReaderRights(ledger, namedReaders);
+        this.rights = new ReaderRights(ledger, local);
         this.strangersWorker = new FairWorker("sign-ins", runtime, budgets, MAX_CHARGE_PER_CHECK);
         this.knownReadersWorker = new FairWorker("readers", runtime, budgets, MAX_CHARGE_PER_CHECK);
     }

@@ -11,7 +11,7 @@ import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
-import org.tallystick.model.AccountId;
+import org.tallystick.gateway.internal.access.LocalReaders;
 
 /**
  * What the host has configured on an {@link HttpGateway}.
@@ -21,7 +21,7 @@ import org.tallystick.model.AccountId;
  * @param addresses under which clients reach the gateway
  * @param origins the other sites whose pages may call
  * @param proxies the reverse proxies that may name their clients
- * @param readers the accounts that may read everything, whatever their roles
+ * @param readers those who may read everything here
  * @param publicScopes what clients may read without signing in
  * @param limits what clients may take
  * @param application the host's own pages and operations
@@ -32,7 +32,7 @@ public record GatewaySettings(
         List<URI> addresses,
         Set<String> origins,
         TrustedProxies proxies,
-        Set<AccountId> readers,
+        LocalReaders readers,
         Set<AccessScope> publicScopes,
         GatewayLimits limits,
         Optional<WebApplication> application) {}

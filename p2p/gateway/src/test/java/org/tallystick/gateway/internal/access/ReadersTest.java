@@ -49,7 +49,7 @@ class ReadersTest {
     private final ManualRuntime runtime = new ManualRuntime();
     private final Readers readers = new Readers(
             ledger,
-            Set.of(Town.id(NAMED)),
+            LocalReaders.of(Town.id(NAMED)),
             Set.of(AccessScope.CLIENT),
             runtime,
             new WorkBudgets(100, runtime::nanoTime));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -48,7 +49,7 @@ class DispatcherTest {
             route(Route.post("/submit").mayBeUrgentUpTo(MAX_URGENT_BYTES), RouteAccess.CLIENT, RouteWorker.INLINE));
     private final Dispatcher dispatcher = new Dispatcher(
             new RouteTable(routes, new PageFiles(Optional.empty())),
-            new Readers(/* ledger= */ null, Set.of(), Set.of(AccessScope.CLIENT), runtime, budgets), // no test signs in
+            new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets), // no test signs in
             budgets,
             () -> HEAD_HEIGHT,
             runtime);

@@ -20,6 +20,7 @@ import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.routes.PageFiles;
@@ -49,7 +50,7 @@ class HttpConnectionTest {
     /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
     private ConnectionServices services() {
         RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
-        Readers readers = new Readers(/* ledger= */ null, Set.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
+        Readers readers = new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
         CorsPolicy cors = new CorsPolicy(Set.of());
         return new ConnectionServices(
                 new HeadReader(

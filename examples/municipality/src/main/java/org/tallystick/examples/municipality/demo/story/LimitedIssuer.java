@@ -20,6 +20,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
@@ -79,6 +80,7 @@ final class LimitedIssuer {
             calls.add(new AdmitAccount(MadeUpTown.TOWN, account));
             calls.add(new AccessContract.Grant(
                     new AccessContract.Holder(ROLE, account, MadeUpTown.TOWN), AccessContract.Terms.UNLIMITED));
+            calls.add(new AppointDevice(MadeUpTown.TOWN, account));
             RawCalls.send(town, registrar, new Enrol(MadeUpTown.TOWN, account, Secrets.random()));
         }
         for (AccountId issuer : List.of(sender.account(), office.account())) {

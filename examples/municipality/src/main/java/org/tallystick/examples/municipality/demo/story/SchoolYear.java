@@ -147,7 +147,10 @@ public final class SchoolYear {
             }
             case 31 -> fraud("a parent", new DishonestParent(scene, judge)::tryAll);
             case 38 -> fraud("the holder of the service's key", new StolenServiceKey(scene, judge)::tryAll);
-            case 43 -> fraud("an issuer with a limit", new LimitedIssuer(scene, judge)::tryAll);
+            case 43 -> {
+                fraud("an issuer with a limit", new LimitedIssuer(scene, judge)::tryAll);
+                fraud("a thief of the sign-in key", new StolenSignInKey(scene.town(), judge)::tryAll);
+            }
             default -> {}
         }
     }

@@ -1,4 +1,4 @@
-// The staff of an organisation with their sign-ins, and the way to shut a person out.
+// The staff of an organisation with their devices and sign-ins, and the way to shut a person out.
 import { badge, card, el, short } from '../../../parts.js';
 import { buttons, confirmation, form, inputField } from '../forms.js';
 import { formatMoment } from '../formats.js';
@@ -7,6 +7,7 @@ import { saveAndRedraw } from '../router.js';
 import { dataTable, timeColumn } from '../tables.js';
 import { explain } from '../errors.js';
 import { showStep } from '../widgets.js';
+import { deviceSection, deviceSummary, ownDeviceCard } from './device-screen.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
@@ -17,6 +18,7 @@ import { t } from './texts.js';
  * @property {string} since
  * @property {string[]} roles
  * @property {string} [shutOutUntil]
+ * @property {import('./device-screen.js').Device[]} devices
  */
 
 /** @typedef {{key: string, role: string, at: string, until?: string, revokedAt?: string}} PastSignIn */
@@ -74,7 +76,8 @@ async function memberCard(member, ofAudited) {
       { title: t('staff.key'), value: (signIn) => signIn.key, show: (signIn) => short(signIn.key) },
     ],
   });
-  return card(nameOf(member), signIns, !ofAudited && measures(member));
+  const devices = deviceSection(member, nameOf(member), !ofAudited);
+  return card(nameOf(member), devices, el('h3', t('staff.signIns')), signIns, !ofAudited && measures(member));
 }
 
 /**
@@ -89,7 +92,7 @@ export async function staffList({ ofAudited = false } = {}) {
   /** @param {StaffMember} member */
   const opener = (member) => {
     const onclick = async () => showStep(details, await memberCard(member, ofAudited).catch(explain));
-    return el('button', { onclick, 'aria-label': t('staff.openOf', { name: nameOf(member) }) }, t('staff.signIns'));
+    return el('button', { onclick, 'aria-label': t('staff.openOf', { name: nameOf(member) }) }, t('staff.open'));
   };
   const members = dataTable({
     name: t('staff.title'),
@@ -97,9 +100,10 @@ export async function staffList({ ofAudited = false } = {}) {
     columns: [
       { title: t('staff.name'), value: nameOf },
       { title: t('staff.now'), show: standing },
+      { title: t('device.title'), show: deviceSummary },
       timeColumn(t('staff.since'), (member) => member.since),
       { title: t('staff.details'), show: opener },
     ],
   });
-  return [card(null, members), details];
+  return [!ofAudited && (await ownDeviceCard(rows)), card(null, members), details];
 }

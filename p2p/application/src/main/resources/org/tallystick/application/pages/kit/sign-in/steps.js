@@ -3,6 +3,7 @@ import { SIGN_IN_KEY, shareSignIn, sharedSignIn } from '../../../parts.js';
 import { Key } from '../../../tallystick.js';
 import { ensure } from '../errors.js';
 import { clientFor, read, write } from '../operations.js';
+import { vouch } from './device.js';
 import { SIGN_IN_PAGE, journey, updateJourney } from './tab.js';
 
 /** @import { Problem } from '../errors.js' */
@@ -67,6 +68,9 @@ export async function finishSignIn(answer) {
     write('FinishSignIn', answer, { client }),
   );
   const endsAt = Date.now() + Date.parse(until) - Date.parse(now);
+  if (!madeUp) {
+    await vouch(client, staff.person); // a made-up person has a made-up device, which has done that
+  }
   shareSignIn({ ...staff, account: key.account, roles, until, endsAt, madeUp, signOut, page: SIGN_IN_PAGE.href });
 }
 

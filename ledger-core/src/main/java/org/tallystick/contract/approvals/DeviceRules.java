@@ -1,0 +1,109 @@
+package org.tallystick.contract.approvals;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.contract.approvals.DeviceRecords.AppointmentNeedsGovernors;
+import org.tallystick.contract.approvals.DeviceRecords.Confirm;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
+import org.tallystick.contract.approvals.DeviceRecords.Device;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceChanged;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
+import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * Which devices are confirmed, and for which keys they vouch.
+ *
+ * <p>Every device takes two persons, also a further one of a known person. With one, an officer who can sign in under a
+ * colleague's name would confirm a device as that colleague's, and be two.
+ *
+ * @param vouchers the device of each key; both are enrolled as the same person
+ */
+record DeviceRules(Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
+    void vouch(Vouch call, CallContext context) throws ContractRevert {
+        VouchFor statement = context.accept(call.signed());
+        String scope = statement.scope();
+        AccountId device = call.signed().signer();
+        Hash person = enrolments.requirePerson(context, scope, statement.account());
+        enrolments.enrol(new Enrol(scope, device, person), context);
+        vouchers.put(context, new Enrolment(scope, statement.account()), device);
+        Enrolment key = new Enrolment(scope, device);
+        if (devices.get(context, key).isEmpty()) {
+            store(context, key, DeviceState.NEW, List.of());
+        }
+    }
+
+    void confirm(Confirm call, CallContext context) throws ContractRevert {
+        ConfirmDevice statement = context.accept(call.signed());
+        String scope = statement.scope();
+        enrolments.requirePerson(context, scope, statement.device());
+        Enrolments.requireRegistrar(context, scope);
+        AccountId confirmer = requireDevice(context, scope, call.signed().signer());
+        Optional<Hash> person = Optional.of(enrolments.requirePerson(context, scope, confirmer));
+        if (isConfirmed(context, scope, statement.device())) {
+            return;
+        }
+        Enrolment key = new Enrolment(scope, statement.device());
+        Optional<AccountId> first = devices.get(context, key).stream()
+                .flatMap(device -> device.confirmers().stream())
+                .filter(earlier -> isConfirmed(context, scope, earlier))
+                .filter(earlier -> !enrolments.personOf(context, scope, earlier).equals(person))
+                .findFirst();
+        if (first.isPresent()) {
+            store(context, key, DeviceState.CONFIRMED, List.of(first.get(), confirmer));
+        } else {
+            store(context, key, DeviceState.HALF_CONFIRMED, List.of(confirmer));
+        }
+    }
+
+    void appoint(AppointDevice call, CallContext context) throws ContractRevert {
+        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+            throw new ContractRevert(new AppointmentNeedsGovernors());
+        }
+        store(context, new Enrolment(call.scope(), call.device()), DeviceState.CONFIRMED, List.of());
+    }
+
+    void withdraw(WithdrawDevice call, CallContext context) throws ContractRevert {
+        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+            Enrolments.requireRegistrar(context, call.scope());
+        }
+        Enrolment key = new Enrolment(call.scope(), call.device());
+        if (devices.get(context, key).isPresent()) {
+            store(context, key, DeviceState.WITHDRAWN, List.of());
+        }
+    }
+
+    /** The confirmed device that an account is, or that vouches for it. */
+    Optional<AccountId> deviceOf(StateReader state, String scope, AccountId account) {
+        return isConfirmed(state, scope, account)
+                ? Optional.of(account)
+                : vouchers.get(state, new Enrolment(scope, account)).filter(device -> isConfirmed(state, scope, device));
+    }
+
+    AccountId requireDevice(StateReader state, String scope, AccountId account) throws ContractRevert {
+        return deviceOf(state, scope, account).orElseThrow(() -> new ContractRevert(new NotConfirmed(account)));
+    }
+
+    private boolean isConfirmed(StateReader state, String scope, AccountId device) {
+        return devices.get(state, new Enrolment(scope, device))
+                .filter(known -> known.state() == DeviceState.CONFIRMED)
+                .isPresent();
+    }
+
+    private void store(CallContext context, Enrolment key, DeviceState state, List<AccountId> confirmers) {
+        devices.put(context, key, new Device(state, confirmers, context.timestamp()));
+        context.emit(new DeviceChanged(key.scope(), key.account(), state));
+    }
+}

@@ -1,0 +1,161 @@
+package org.tallystick.contract.approvals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.contract.approvals.StaffedOffice.OFFICE;
+import static org.tallystick.contract.approvals.StaffedOffice.SCOPE;
+import static org.tallystick.contract.approvals.StaffedOffice.person;
+import static org.tallystick.contract.approvals.StaffedOffice.reasonOf;
+import static org.tallystick.contract.approvals.StaffedOffice.step;
+
+import java.util.List;
+import org.example.approvals.Till;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.approvals.ApprovalsContract.AlreadyEnrolled;
+import org.tallystick.contract.approvals.ApprovalsContract.NotEnrolled;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderState;
+import org.tallystick.contract.approvals.ApprovalsContract.SamePerson;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.contract.approvals.DeviceRecords.AppointmentNeedsGovernors;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceChanged;
+import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
+import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.ContractBench;
+
+class DeviceRulesTest {
+    private static final Step PAY = step(new Till.Pay(5));
+
+    private StaffedOffice town;
+    private ContractBench bench;
+    private AccountId laptop;
+
+    @BeforeEach
+    void found() throws ContractRevert {
+        town = new StaffedOffice();
+        bench = town.bench;
+        laptop = bench.account("a new laptop");
+    }
+
+    private AccountId login(String key, String person) throws ContractRevert {
+        return town.signedIn(key, person, OFFICE.role(), Terms.UNLIMITED);
+    }
+
+    private AccountId loginOn(AccountId device, String key, String person) throws ContractRevert {
+        AccountId account = login(key, person);
+        bench.call(town.registrar, town.vouching(device, account));
+        return account;
+    }
+
+    private void confirmLaptop(AccountId... signers) throws ContractRevert {
+        for (AccountId signer : signers) {
+            bench.call(town.registrar, town.confirming(signer, laptop));
+        }
+    }
+
+    private boolean isConfirmed(AccountId account) throws ContractRevert {
+        return bench.query(new IsConfirmed(SCOPE, account));
+    }
+
+    @Test
+    void aRegistrarsOwnKeysOnlyRejectWhateverPersonsItCallsThem() throws ContractRevert {
+        Hash order = town.prepare(town.anna, PAY);
+        List<AccountId> keys = List.of(login("first", "bram"), loginOn(laptop, "second", "made up"));
+
+        for (AccountId key : keys) {
+            assertThat(reasonOf(() -> town.prepare(key, PAY))).isEqualTo(new NotConfirmed(key));
+            assertThat(reasonOf(() -> town.approve(key, order))).isEqualTo(new NotConfirmed(key));
+            assertThat(reasonOf(() -> confirmLaptop(key))).isEqualTo(new NotConfirmed(key));
+        }
+        assertThat(reasonOf(() -> bench.call(town.registrar, new AppointDevice(SCOPE, laptop))))
+                .isEqualTo(new AppointmentNeedsGovernors());
+
+        town.reject(keys.get(0), order);
+        assertThat(town.order(order).state()).isEqualTo(OrderState.REJECTED);
+    }
+
+    @Test
+    void twoColleaguesConfirmADeviceForAllItsSignIns() throws ContractRevert {
+        AccountId monday = loginOn(laptop, "monday", "carla");
+        confirmLaptop(loginOn(town.anna, "anna's sign-in", "anna"));
+        assertThat(bench.events()).containsExactly(new DeviceChanged(SCOPE, laptop, DeviceState.HALF_CONFIRMED));
+        assertThat(isConfirmed(monday)).isFalse();
+
+        confirmLaptop(town.bram, town.anna);
+
+        Hash order = town.prepare(monday, PAY);
+        AccountId tuesday = loginOn(laptop, "tuesday", "carla");
+        assertThat(town.order(order).preparer().person()).isEqualTo(person("carla"));
+        assertThat(reasonOf(() -> town.approve(tuesday, order))).isEqualTo(new SamePerson());
+        town.approve(tuesday, town.prepare(town.anna, PAY));
+    }
+
+    @Test
+    void oneOfficerWithASecondLoginDoesNotBecomeTwo() throws ContractRevert {
+        AccountId asBram = loginOn(laptop, "anna as bram", "bram");
+
+        confirmLaptop(town.anna, town.anna, town.officer("anna's phone", "anna"));
+
+        assertThat(isConfirmed(asBram)).isFalse();
+        assertThat(reasonOf(() -> bench.call(town.registrar, town.vouching(town.anna, asBram))))
+                .isEqualTo(new AlreadyEnrolled(town.anna));
+    }
+
+    @Test
+    void aKeyThatIsVouchedForPassesNothingOn() throws ContractRevert {
+        AccountId signIn = loginOn(town.anna, "anna's sign-in", "anna");
+
+        assertThat(isConfirmed(loginOn(signIn, "a further key", "anna"))).isFalse();
+    }
+
+    @Test
+    void aWithdrawnDeviceLosesItsKeysAndItsHalfOfAConfirmation() throws ContractRevert {
+        AccountId signIn = loginOn(town.anna, "anna's sign-in", "anna");
+        AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
+        confirmLaptop(town.anna);
+
+        bench.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
+        confirmLaptop(town.bram);
+
+        for (AccountId key : List.of(town.anna, signIn, loginOn(town.anna, "a later sign-in", "anna"), carla)) {
+            assertThat(reasonOf(() -> town.prepare(key, PAY))).isEqualTo(new NotConfirmed(key));
+        }
+    }
+
+    @Test
+    void theGovernorsAreTheWayBack() throws ContractRevert {
+        bench.decide(new WithdrawDevice(SCOPE, town.anna), new WithdrawDevice(SCOPE, town.bram));
+        AccountId anna = loginOn(laptop, "anna's sign-in", "anna");
+        bench.decide(new AppointDevice("gouda", laptop), new AppointDevice("", laptop));
+        assertThat(isConfirmed(anna)).isFalse();
+
+        bench.decide(new AppointDevice(SCOPE, laptop));
+
+        assertThat(isConfirmed(anna)).isTrue();
+        assertThat(isConfirmed(town.bram)).isFalse();
+    }
+
+    @Test
+    void onlyTheRegistrarRelaysAndOnlyForEnrolledKeys() throws ContractRevert {
+        AccountId stranger = bench.account("stranger");
+        AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
+
+        for (Call<Void> call : List.of(
+                town.vouching(stranger, carla),
+                town.confirming(town.anna, laptop),
+                new WithdrawDevice(SCOPE, town.anna))) {
+            assertThat(reasonOf(() -> bench.call(town.relay, call))).isInstanceOf(MissingRole.class);
+        }
+        for (Call<Void> call : List.of(town.vouching(laptop, stranger), town.confirming(town.anna, stranger))) {
+            assertThat(reasonOf(() -> bench.call(town.registrar, call))).isEqualTo(new NotEnrolled(SCOPE, stranger));
+        }
+    }
+}

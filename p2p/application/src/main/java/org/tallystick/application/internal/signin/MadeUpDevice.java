@@ -1,0 +1,40 @@
+package org.tallystick.application.internal.signin;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** The device of a made-up person. Its key follows from the name, so a mandate can confirm it before any browser is open. */
+public record MadeUpDevice(PrivateKey key) {
+    private static final Duration VALIDITY = Duration.ofMinutes(5);
+
+    public static MadeUpDevice of(String name) {
+        return new MadeUpDevice(PrivateKey.fromSeed(Sha256.hash(Bytes.utf8("made-up device of " + name)).toArray()));
+    }
+
+    public AccountId account() {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    /** What the browser of a real person signs after a sign-in. */
+    Vouch vouchFor(AccountId signedIn, Kit kit) {
+        VouchFor statement = new VouchFor(
+                kit.organisation(),
+                signedIn,
+                Secrets.random().word(0) & Long.MAX_VALUE,
+                kit.now().plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS),
+                Optional.empty());
+        ContractCodec approvals = kit.ledger().state().codec(Vouch.class);
+        return new Vouch(approvals.sign(kit.ledger().chainId(), statement, account(), key));
+    }
+}
