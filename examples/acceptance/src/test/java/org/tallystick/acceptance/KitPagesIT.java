@@ -134,7 +134,7 @@ class KitPagesIT extends InBrowser {
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE)
-.madeUpStaff("Anna Smit", "Bram Kok");
+                .madeUpStaff(accountOf(settings, StaffSignIn.SIGNER), "Anna Smit", "Bram Kok");
         cluster.start(
                 0,
                 node -> settings.addServices(

@@ -146,7 +146,7 @@ class WordsPageIT extends InBrowser {
                 new MembersContract.AdmitAccount("Town hall", OFFICE.account()),
                 grant("clerk"),
                 grant("registrar"),
- new AppointDevice("pass", Town.id(STAFF)),
+                new AppointDevice("pass", Town.id(STAFF)),
                 new AccessContract.GrantToGuest(
                         new AccessContract.Holder("officer", Town.id(STAFF), "pass"), AccessContract.Terms.UNLIMITED));
         Instant end = ledger.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);

@@ -410,7 +410,9 @@ public final class ApprovalsContract extends DeviceRecords {
         query(OrderOf.class, (of, state) -> orders.get(state, of.order()));
         query(FailureOf.class, (of, state) -> failures.get(state, new StepOfOrder(of.order(), of.index())));
         query(PersonOf.class, (of, state) -> enrolments.personOf(state, of.scope(), of.account()));
-        query(IsConfirmed.class, (of, state) -> devices.deviceOf(state, of.scope(), of.account()).isPresent());
+        query(
+                IsConfirmed.class,
+                (of, state) -> devices.deviceOf(state, of.scope(), of.account()).isPresent());
         query(OfficeOf.class, (of, state) -> offices.get(state, of.account()));
     }
 

@@ -31,14 +31,22 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
     @Label(in = "en", value = "Let {account} sign for this device in \"{scope}\".")
     @Label(in = "nl", value = "Laat {account} voor dit apparaat tekenen in \"{scope}\".")
     public record VouchFor(
-            @MaxBytes(64) String scope, AccountId account, long number, Instant validUntil, Optional<AccountId> submitter)
+            @MaxBytes(64) String scope,
+            AccountId account,
+            long number,
+            Instant validUntil,
+            Optional<AccountId> submitter)
             implements Statement {}
 
     /** What a person signs who has seen in whose hands a device is. */
     @Label(in = "en", value = "Confirm the device {device} in \"{scope}\".")
     @Label(in = "nl", value = "Bevestig het apparaat {device} in \"{scope}\".")
     public record ConfirmDevice(
-            @MaxBytes(64) String scope, AccountId device, long number, Instant validUntil, Optional<AccountId> submitter)
+            @MaxBytes(64) String scope,
+            AccountId device,
+            long number,
+            Instant validUntil,
+            Optional<AccountId> submitter)
             implements Statement {}
 
     /**

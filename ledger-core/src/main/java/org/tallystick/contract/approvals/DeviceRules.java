@@ -31,7 +31,8 @@ import org.tallystick.model.Hash;
  *
  * @param vouchers the device of each key; both are enrolled as the same person
  */
-record DeviceRules(Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
+record DeviceRules(
+        Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
     void vouch(Vouch call, CallContext context) throws ContractRevert {
         VouchFor statement = context.accept(call.signed());
         String scope = statement.scope();
@@ -89,7 +90,8 @@ record DeviceRules(Enrolments enrolments, StateMap<Enrolment, Device> devices, S
     Optional<AccountId> deviceOf(StateReader state, String scope, AccountId account) {
         return isConfirmed(state, scope, account)
                 ? Optional.of(account)
-                : vouchers.get(state, new Enrolment(scope, account)).filter(device -> isConfirmed(state, scope, device));
+                : vouchers.get(state, new Enrolment(scope, account))
+                        .filter(device -> isConfirmed(state, scope, device));
     }
 
     AccountId requireDevice(StateReader state, String scope, AccountId account) throws ContractRevert {

@@ -1,5 +1,6 @@
 package org.tallystick.contract.members;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,11 @@ import org.tallystick.contract.Membership;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -39,7 +42,7 @@ import org.tallystick.model.ValidatorSet;
  * The built-in contract that admits and removes organisations, their nodes and their accounts. On a ledger that lists it only
  * admitted accounts and the governors write, and unless the network is hybrid only admitted nodes connect.
  *
- * <p>Its calls need the role {@link #GATEKEEPER}: for everywhere to admit or remove an organisation, else for the
+ * <p>All calls but {@link ChooseOrganisation} need the role {@link #GATEKEEPER}: for everywhere to admit or remove an organisation, else for the
  * organisation. The governors can make each of them in a proposal.
  */
 public final class MembersContract extends QuotaRecords {
@@ -99,6 +102,21 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Verwijder het account {account} van {organisation}.")
     public record RemoveAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
 
+    /** What an account signs to name the only organisation whose gatekeepers may admit it. */
+    @Label(in = "en", value = "Let only {organisation} admit this account.")
+    @Label(in = "nl", value = "Laat alleen {organisation} dit account toelaten.")
+    public record OrganisationChoice(
+            @MaxBytes(64) String organisation, long number, Instant validUntil, Optional<AccountId> submitter)
+            implements Statement {}
+
+    /**
+     * Keeps an account's choice until its next, and removes it from any other organisation. Any account may send it. It admits
+     * nothing, and does not bind the governors.
+     */
+    @Label(in = "en", value = "Submit that {signed.signer} chooses the organisation {signed.statement.organisation}.")
+    @Label(in = "nl", value = "Dien in dat {signed.signer} de organisatie {signed.statement.organisation} kiest.")
+    public record ChooseOrganisation(Signed<OrganisationChoice> signed) implements Call<Void> {}
+
     /** The organisations with their nodes. */
     public record AllMembers() implements Query<Directory> {}
 
@@ -128,7 +146,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "De organisatie {name} is geen lid.")
     public record UnknownOrganisation(@MaxBytes(64) String name) implements Reason {}
 
-    /** The node or account is admitted for another organisation. */
+    /** The node or account is admitted for another organisation, or has chosen one. */
     @Label(in = "en", value = "This belongs to the organisation \"{name}\".")
     @Label(in = "nl", value = "Dit hoort bij de organisatie \"{name}\".")
     public record OtherOrganisation(@MaxBytes(64) String name) implements Reason {}
@@ -176,6 +194,9 @@ public final class MembersContract extends QuotaRecords {
     final StateMap<Payer, Usage> usage = lookup("usage", Payer.class, Usage.class);
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
+    /** The number of the organisation that an account has chosen. A choice ends with that organisation's membership. */
+    private final StateMap<AccountId, Long> choices = lookup("choices", AccountId.class, Long.class);
+
     /** Without state of its own. */
     public MembersContract() {
         super(ID.name(), VERSION);
@@ -187,6 +208,7 @@ public final class MembersContract extends QuotaRecords {
         act(RemoveNode.class, this::removeNode);
         act(AdmitAccount.class, this::admitAccount);
         act(RemoveAccount.class, this::removeAccount);
+        act(ChooseOrganisation.class, this::chooseOrganisation);
         act(SetDefaultQuota.class, this::setDefaultQuota);
         act(SetQuota.class, this::setQuota);
         act(SetAccountQuota.class, this::setAccountQuota);
@@ -308,6 +330,9 @@ public final class MembersContract extends QuotaRecords {
             before = MembersState.membership(context, account);
         }
         requireNoOtherOwner(before.organisation(), name);
+        if (before.organisation().isEmpty() && !byGovernors(context)) {
+            requireNoOtherOwner(choices.get(context, account).flatMap(number -> names.get(context, number)), name);
+        }
         if (seatOf(account, context).isPresent() && before.organisation().isEmpty()) {
             requireGatekeeper(context, AccessContract.EVERYWHERE); // as for the node of a validator
         }
@@ -323,8 +348,23 @@ public final class MembersContract extends QuotaRecords {
         AccountId account = call.account();
         String name = find(MembersState.directory(context), call.organisation()).name();
         requireGatekeeper(context, name);
+        requireOwn(context, MembersState.organisationOf(context, account), name);
+        remove(context, account, name);
+    }
+
+    private void chooseOrganisation(ChooseOrganisation call, CallContext context) throws ContractRevert {
+        Organisation chosen = find(
+                MembersState.directory(context), context.accept(call.signed()).organisation());
+        AccountId account = call.signed().signer();
+        Optional<String> present = MembersState.organisationOf(context, account);
+        if (present.isPresent() && !present.get().equals(chosen.name())) {
+            remove(context, account, present.get());
+        }
+        choices.put(context, account, chosen.number());
+    }
+
+    private void remove(CallContext context, AccountId account, String name) throws ContractRevert {
         Membership before = MembersState.membership(context, account);
-        requireOwn(context, before.organisation(), name);
         Optional<Governor> seat = seatOf(account, context);
         if (seat.isPresent()) {
             require(byGovernors(context), new HoldsSeat(seat.get().name()));

@@ -63,6 +63,8 @@ final class MembersLabels {
             asOf = stand van
             bytesPerDay = bytes per dag
             bytesUsed = gebruikte bytes
+            choices = keuzes
+            chooseOrganisation = organisatie kiezen
             defaultQuota = standaardquotum
             directory = ledenlijst
             eachAccount = per account
@@ -95,9 +97,12 @@ final class MembersLabels {
             setAccountQuota = account beperken
             setDefaultQuota = standaardquotum instellen
             setQuota = quotum instellen
+            signed = verklaring
             stateBytes = bytes opslag
             stateUsed = gebruikte opslag
+            submitter = indiener
             usage = verbruik
+            validUntil = geldig tot
             """;
 
     private MembersLabels() {}

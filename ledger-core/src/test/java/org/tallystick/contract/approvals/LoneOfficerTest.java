@@ -72,7 +72,14 @@ class LoneOfficerTest {
 
         assertThat(endings)
                 .as("the play reaches the checks")
-                .contains("SamePerson", "MissingRole", "NotConfirmed", "Confirm succeeds", "WrongOrderState", "NeedsApproval", "Run succeeds");
+                .contains(
+                        "SamePerson",
+                        "MissingRole",
+                        "NotConfirmed",
+                        "Confirm succeeds",
+                        "WrongOrderState",
+                        "NeedsApproval",
+                        "Run succeeds");
     }
 
     /** Leaves an honest order that is done, whose approval and step can be replayed. */
@@ -83,7 +90,11 @@ class LoneOfficerTest {
         bench.admit(ROGUE.account(), "gouda");
         AccountId outsider =
                 bench.grant(bench.admit(bench.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
-        keys = List.of(town.anna, town.officer("anna's phone", "anna"), outsider, town.relay,
+        keys = List.of(
+                town.anna,
+                town.officer("anna's phone", "anna"),
+                outsider,
+                town.relay,
                 town.signedIn("a login as the colleague", "bram", OFFICE.role(), Terms.UNLIMITED),
                 town.signedIn("a made-up login", "alias", OFFICE.role(), Terms.UNLIMITED));
         senders = List.of(town.relay, town.registrar, outsider);

@@ -98,7 +98,8 @@ final class StaffedOffice {
     }
 
     Confirm confirming(AccountId signer, AccountId device) {
-        return new Confirm(bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, tomorrow(), Optional.empty())));
+        return new Confirm(
+                bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, tomorrow(), Optional.empty())));
     }
 
     Instant tomorrow() {

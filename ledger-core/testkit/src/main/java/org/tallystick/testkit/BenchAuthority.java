@@ -102,7 +102,8 @@ final class BenchAuthority {
                 guest(office.approverRole(), approver, office),
                 new Enrol(office.scope(), preparer, preparer.hash()),
                 new Enrol(office.scope(), approver, approver.hash()),
- new AppointDevice(office.scope(), preparer), new AppointDevice(office.scope(), approver)));
+                new AppointDevice(office.scope(), preparer),
+                new AppointDevice(office.scope(), approver)));
     }
 
     private static AccessContract.GrantToGuest guest(String role, AccountId account, Office office) {

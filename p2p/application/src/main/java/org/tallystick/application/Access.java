@@ -57,7 +57,8 @@ public final class Access {
         return new Access(
                 (kit, caller) -> {
                     boolean isStaff = staff.accepts(kit, caller);
-                    Operation.require(!isStaff || kit.query(new IsConfirmed(kit.organisation(), caller)), "NotConfirmed");
+                    Operation.require(
+                            !isStaff || kit.query(new IsConfirmed(kit.organisation(), caller)), "NotConfirmed");
                     return isStaff;
                 },
                 0);

@@ -138,7 +138,7 @@ public abstract class Application implements NodeApplication {
     public List<Call<?>> mandate(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger);
         if (hasStaff()) {
-            mandate.signIn(values,                    staffRoles().toArray(String[]::new));
+            mandate.signIn(values, staffRoles().toArray(String[]::new));
         }
         amendMandate(mandate);
         return mandate.calls();

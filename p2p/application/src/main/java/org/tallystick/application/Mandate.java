@@ -150,13 +150,16 @@ public final class Mandate {
 
     /** The same for the sign-in of {@link StaffSignIn#fromSettings}, with its {@linkplain #madeUpStaff made-up persons} if it has any. */
     public Mandate signIn(Values values, String... staffRoles) {
-        return signIn(AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey()), staffRoles)
-                .madeUpStaff(new SignInOptions(values).madeUpNames().toArray(String[]::new));
+        AccountId key = AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey());
+        return signIn(key, staffRoles)
+                .madeUpStaff(key, new SignInOptions(values).madeUpNames().toArray(String[]::new));
     }
 
     /** Confirms the devices of persons of the made-up provider. Their keys are no secret, so this is for trials only. */
-    public Mandate madeUpStaff(String... names) {
-        Stream.of(names).forEach(name -> rights.add(new AppointDevice(organisation, MadeUpDevice.of(name).account())));
+    public Mandate madeUpStaff(AccountId signInKey, String... names) {
+        Stream.of(names)
+                .forEach(name -> rights.add(new AppointDevice(
+                        organisation, MadeUpDevice.of(signInKey, name).account())));
         return this;
     }
 

@@ -129,7 +129,9 @@ class ApplicationTest {
         assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).isEmpty();
 
         options.put("sign-in.provider", "made-up");
-        assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).hasSize(2).doesNotHaveDuplicates();
+        assertThat(all(mandateOn(genesis("town")), AppointDevice.class))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -45,7 +45,8 @@ public final class TownOffice {
                 guest(OFFICE.role(), Town.id(BRAM)),
                 new Enrol(OFFICE.scope(), Town.id(ANNA), Town.id(ANNA).hash()),
                 new Enrol(OFFICE.scope(), Town.id(BRAM), Town.id(BRAM).hash()),
- new AppointDevice(OFFICE.scope(), Town.id(ANNA)), new AppointDevice(OFFICE.scope(), Town.id(BRAM)));
+                new AppointDevice(OFFICE.scope(), Town.id(ANNA)),
+                new AppointDevice(OFFICE.scope(), Town.id(BRAM)));
     }
 
     private static Call<?> guest(String role, AccountId account) {

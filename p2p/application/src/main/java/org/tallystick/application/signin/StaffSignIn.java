@@ -130,7 +130,12 @@ public final class StaffSignIn {
      * @param roles those that a key of the person has now; empty while signed out
      */
     public record StaffMember(
-            Staff staff, Instant since, int keys, List<String> roles, Optional<Instant> shutOutUntil, List<StaffDevice> devices) {}
+            Staff staff,
+            Instant since,
+            int keys,
+            List<String> roles,
+            Optional<Instant> shutOutUntil,
+            List<StaffDevice> devices) {}
 
     /** Lists the last 200 roles that the keys of a person have got, the newest first. */
     public record ListSignIns(boolean ofAudited, Hash person) implements Operation.Read<List<PastSignIn>> {}
@@ -233,7 +238,10 @@ public final class StaffSignIn {
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));
         application.every(REMOVAL_INTERVAL, clerk -> desk.removeEndedRoles());
-        application.setup().gateway().ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
+        application
+                .setup()
+                .gateway()
+                .ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
     }
 
     private void requireFit(Application.Definition application) {

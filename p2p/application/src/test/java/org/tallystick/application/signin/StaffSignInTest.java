@@ -315,7 +315,9 @@ class StaffSignInTest {
         head.call(new ShutOut(dismissed.person(), 1));
         assertRefused(head, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
         kees.call(new RetireDevice(deviceOf("Mia")));
-        assertThat(listed(kees, dismissed).devices()).extracting(StaffDevice::state).containsExactly(DeviceState.WITHDRAWN);
+        assertThat(listed(kees, dismissed).devices())
+                .extracting(StaffDevice::state)
+                .containsExactly(DeviceState.WITHDRAWN);
 
         kees.call(new RetireDevice(deviceOf("Kees")));
         assertRefused(kees, new OpenDesk(), "NotConfirmed");
@@ -326,10 +328,15 @@ class StaffSignInTest {
     private int statusOfTheLedger(int node, String key) throws IOException {
         URI gateway = nodes.address(node);
         ReaderStatement statement = ReaderStatement.sign(
-                town.ledger().chainId(), gateway, nodes.account(TOWN, key), town.now().plusSeconds(60), nodes.key(TOWN, key));
-        HttpURLConnection connection = (HttpURLConnection) gateway.resolve("/v1/blocks/1").toURL().openConnection();
+                town.ledger().chainId(),
+                gateway,
+                nodes.account(TOWN, key),
+                town.now().plusSeconds(60),
+                nodes.key(TOWN, key));
+        HttpURLConnection connection =
+                (HttpURLConnection) gateway.resolve("/v1/blocks/1").toURL().openConnection();
         try {
-            connection.setRequestProperty("Authorization", statement.header());
+            connection.setRequestProperty("Authorization", "Bearer " + statement.token());
             return connection.getResponseCode();
         } finally {
             connection.disconnect();
@@ -354,7 +361,8 @@ class StaffSignInTest {
                             .call(call)
                             .join()
                             .resultOrThrow())
-                    .isInstanceOfSatisfying(RevertedException.class, e -> assertThat(e.code()).isEqualTo("MissingRole"));
+                    .isInstanceOfSatisfying(
+                            RevertedException.class, e -> assertThat(e.code()).isEqualTo("MissingRole"));
         }
     }
 

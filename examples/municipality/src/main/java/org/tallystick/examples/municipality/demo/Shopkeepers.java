@@ -1,6 +1,8 @@
 package org.tallystick.examples.municipality.demo;
 
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,6 +10,9 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
+import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
@@ -60,7 +65,16 @@ public final class Shopkeepers {
     /** A shop registers with its key. Returns its account. */
     public static AccountId register(MadeUpTown town, Signer key, ShopDetails details) {
         ApplicationClient shop = town.client(key);
-        shop.call(new RegisterShop(details, Optional.empty()));
+        OrganisationChoice choice = new OrganisationChoice(
+                MadeUpTown.TOWN,
+                Secrets.random().word(0) & Long.MAX_VALUE,
+                town.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.MILLIS),
+                Optional.empty());
+        Signed<OrganisationChoice> signed = town.ledger()
+                .state()
+                .codec(ChooseOrganisation.class)
+                .sign(town.ledger().chainId(), choice, shop.account(), key);
+        shop.call(new RegisterShop(details, Optional.empty(), Optional.of(signed)));
         return shop.account();
     }
 

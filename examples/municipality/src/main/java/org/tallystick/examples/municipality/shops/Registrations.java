@@ -11,6 +11,10 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
+import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
@@ -42,11 +46,14 @@ final class Registrations {
 
     void register(RegisterShop wish, WriteRequest request) {
         Edit<Business> registration = Edit.create(request.caller().hash(), ShopForm.first(wish.details()));
+        Call<?>[] choice = wish.choice().stream()
+                .map(signed -> choosing(signed, request.caller()))
+                .toArray(Call<?>[]::new);
         if (wish.invitation().isPresent()) {
             Version<ShopInvitation> invitation = unused(wish.invitation().get());
             requireNew(request.caller());
             request.file(invitation.revise(new ShopInvitation(Optional.of(request.caller()))));
-            request.draft(registration);
+            request.draft(registration, choice);
             return;
         }
         if (!openDoor.tryAcquire()) {
@@ -56,10 +63,19 @@ final class Registrations {
             requireNew(request.caller());
             Operation.require(
                     ShopRegister.registrations(town).size() < ShopOperations.MAX_WAITING, "RegistrationsFull");
-            request.draft(registration);
+            request.draft(registration, choice);
         } finally {
             openDoor.release();
         }
+    }
+
+    /** It stands in the transaction that first shows the shop's account to the other organisations. */
+    private ChooseOrganisation choosing(Signed<OrganisationChoice> signed, AccountId caller) {
+        Operation.require(
+                signed.signer().equals(caller)
+                        && signed.statement().organisation().equals(town.id().name()),
+                "NotAllowed");
+        return new ChooseOrganisation(signed);
     }
 
     private void requireNew(AccountId caller) {

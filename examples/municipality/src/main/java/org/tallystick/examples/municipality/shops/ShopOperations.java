@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.Wish;
 import org.tallystick.examples.municipality.Address;
@@ -40,8 +42,16 @@ public final class ShopOperations {
      * The caller asks to become a shop. That gives it no rights.
      *
      * @param invitation a code of {@link InviteShop}, which lets it in when {@link #MAX_WAITING} others wait
+     * @param choice of the town, by the caller. Without it another organisation can admit the key first, which blocks the town
      */
-    public record RegisterShop(ShopDetails details, Optional<String> invitation) implements Operation.Write<Void> {}
+    public record RegisterShop(
+            ShopDetails details, Optional<String> invitation, Optional<Signed<OrganisationChoice>> choice)
+            implements Operation.Write<Void> {
+        /** Without a choice. */
+        public RegisterShop(ShopDetails details, Optional<String> invitation) {
+            this(details, invitation, Optional.empty());
+        }
+    }
 
     /** An officer gets a code for one registration within 14 days. */
     public record InviteShop() implements Operation.Write<String> {}

@@ -22,6 +22,8 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household;
@@ -122,6 +124,16 @@ class ShopsIT {
 
         town.carryOut(new EraseRegistration(shop));
         assertThat(insider.call(new MyShop())).isEmpty();
+    }
+
+    @Test
+    void anotherOrganisationCannotTakeTheKeyOfAShop() {
+        PrivateKey key = newKey();
+        town.decide(new AdmitAccount(MadeUpTown.NEIGHBOUR, accountOf(key)));
+
+        Shopkeepers.admit(town, Shopkeepers.register(town, key, Shopkeepers.details("Gekaapt", Trade.TOYS)), scheme);
+
+        assertThat(town.query(new OrganisationOf(accountOf(key)))).contains(MadeUpTown.TOWN);
     }
 
     @Test

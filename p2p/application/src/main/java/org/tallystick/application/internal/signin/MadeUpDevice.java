@@ -18,8 +18,11 @@ import org.tallystick.model.Bytes;
 public record MadeUpDevice(PrivateKey key) {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
 
-    public static MadeUpDevice of(String name) {
-        return new MadeUpDevice(PrivateKey.fromSeed(Sha256.hash(Bytes.utf8("made-up device of " + name)).toArray()));
+    /** With another sign-in key a name is another person, and so has another device. */
+    public static MadeUpDevice of(AccountId signInKey, String name) {
+        return new MadeUpDevice(PrivateKey.fromSeed(
+                Sha256.hash(Bytes.utf8("made-up device " + signInKey.hash().toHex() + " " + name))
+                        .toArray()));
     }
 
     public AccountId account() {

@@ -96,7 +96,7 @@ public final class SignInDesk {
         Instant until = kit.now().plus(lifetime);
         List<Call<?>> calls = new ArrayList<>(roles.signIn(key, person, granted, until));
         if (provider instanceof MadeUpProvider) {
-            calls.add(MadeUpDevice.of(authenticated.name()).vouchFor(key, kit));
+            calls.add(MadeUpDevice.of(signInKey.id(), authenticated.name()).vouchFor(key, kit));
         }
         signInKey.send(List.of(calls));
         // This grants and then reads the mark; shutOut marks and then reads the grants. So one of them sees the other.
@@ -159,7 +159,8 @@ public final class SignInDesk {
         Hash holder = kit.personOf(write.device()).orElseThrow(() -> Operation.refusal("NotFound"));
         Hash caller = request.staff().orElseThrow().person();
         Operation.require(
-                holder.equals(caller) || (isShutOut(holder) && !lists.keptOutBy(caller).contains(holder)),
+                holder.equals(caller)
+                        || (isShutOut(holder) && !lists.keptOutBy(caller).contains(holder)),
                 "ShutOutFirst");
         sendOne(new WithdrawDevice(kit.organisation(), write.device()));
     }

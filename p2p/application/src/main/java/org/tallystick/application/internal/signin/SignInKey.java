@@ -7,8 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** The key that enrols staff and grants their roles. It is first used when the node runs. Thread-safe; blocks. */
@@ -25,6 +27,10 @@ final class SignInKey {
     SignInKey(Kit kit, Signer signer) {
         this.kit = kit;
         this.signer = signer;
+    }
+
+    AccountId id() {
+        return AccountCodec.idOf(signer.publicKey());
     }
 
     synchronized Secrets secrets() {

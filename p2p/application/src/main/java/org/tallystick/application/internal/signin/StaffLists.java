@@ -53,7 +53,7 @@ final class StaffLists {
                         enrolled.keys(),
                         roles.getOrDefault(enrolled.person(), List.of()),
                         Optional.ofNullable(shutOut.get(enrolled.person())),
- devices.getOrDefault(enrolled.person(), List.of())))
+                        devices.getOrDefault(enrolled.person(), List.of())))
                 .toList();
     }
 
@@ -144,10 +144,7 @@ final class StaffLists {
         String sql = "select e.person, d.account, d.state, d.since" + ENROLMENTS
                 + "join ledger_approvals_devices d on d.scope = e.scope and d.account = e.account where e.scope = ?"
                 + " order by case when d.state = 'CONFIRMED' then 0 else 1 end, d.since_ms desc limit " + MAX_MEMBERS;
-        return kit
-                .lists()
-                .select(sql, row -> Map.entry(hash(row, 1), device(row)), organisation)
-                .stream()
+        return kit.lists().select(sql, row -> Map.entry(hash(row, 1), device(row)), organisation).stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }

@@ -38,9 +38,7 @@ class StaffRolesTest {
 
         assertThat(roles.signIn(KEY, Hash.ZERO, List.of("officer"), Instant.EPOCH))
                 .containsExactly(
-                        new Enrol("Assen", KEY, Hash.ZERO),
-                        new Revoke(MANAGER),
-                        new GrantToGuest(OFFICER, terms));
+                        new Enrol("Assen", KEY, Hash.ZERO), new Revoke(MANAGER), new GrantToGuest(OFFICER, terms));
     }
 
     @Test

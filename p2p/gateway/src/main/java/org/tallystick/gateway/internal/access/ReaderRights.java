@@ -61,8 +61,8 @@ final class ReaderRights {
 
     /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
     private String groupOfGuest(AccountId guest, ScopedRole role) {
-        Optional<AccountId> sponsor =
-                ledger.query(new AccessContract.SponsorOf(roleQuery(guest, role))).join();
+        Optional<AccountId> sponsor = ledger.query(new AccessContract.SponsorOf(roleQuery(guest, role)))
+                .join();
         return sponsor.flatMap(account -> organisationOf(account).join()).orElse(GUESTS_OF_GOVERNORS);
     }
 

@@ -7,11 +7,11 @@ import { sha256, utf8 } from './bytes.js';
 const SCHEMA_HASHES = new Map([
   ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
-  ['approvals', '5cf8758bc750f98e6cceaf9aa90c8e2ad448dbab9bdb3da1ed7c9037a87c1562'],
+  ['approvals', '2e50d02531cd56af70ec8fce9efee2d9305876619bd11a49e54201716a7425be'],
   ['attachments', 'cb94ff5aefcde57b1b047d414a9bc1f6d5d7d20a673a0885e006f7814812663e'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
-  ['members', 'e56450e928a82ad84d81c761f939831d0b408e8b7b44bbf926b07cf266fad180'],
+  ['members', 'f8782761b41b4ca330004372f6e3ac8f8a2440fe093f1bf0d786e6d2d246548f'],
   ['registry', '6f61afb85529f3d164a6f05a0838bf03f0d1faa32e9bd8465d52d129d689df7f'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);

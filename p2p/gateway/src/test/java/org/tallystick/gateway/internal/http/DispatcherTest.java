@@ -49,7 +49,12 @@ class DispatcherTest {
             route(Route.post("/submit").mayBeUrgentUpTo(MAX_URGENT_BYTES), RouteAccess.CLIENT, RouteWorker.INLINE));
     private final Dispatcher dispatcher = new Dispatcher(
             new RouteTable(routes, new PageFiles(Optional.empty())),
-            new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets), // no test signs in
+            new Readers(
+                    /* ledger= */ null,
+                    LocalReaders.of(),
+                    Set.of(AccessScope.CLIENT),
+                    runtime,
+                    budgets), // no test signs in
             budgets,
             () -> HEAD_HEIGHT,
             runtime);

@@ -50,7 +50,8 @@ class HttpConnectionTest {
     /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
     private ConnectionServices services() {
         RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
-        Readers readers = new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
+        Readers readers =
+                new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
         CorsPolicy cors = new CorsPolicy(Set.of());
         return new ConnectionServices(
                 new HeadReader(

@@ -64,7 +64,8 @@ final class StolenSignInKey {
 
     private void approvesAsAColleague() {
         town.officer(0); // signs in, if that is due
-        Hash colleague = town.officer(1).call(new AboutKit()).staff().orElseThrow().person();
+        Hash colleague =
+                town.officer(1).call(new AboutKit()).staff().orElseThrow().person();
         PrivateKey disguise = signIn("a login as the colleague", colleague);
         Hash order = prepare(officer);
         judge.trial("sign-in-key/as-a-colleague", "Sign in under a colleague's name, and approve one's own order")
@@ -77,7 +78,8 @@ final class StolenSignInKey {
                 });
         judge.trial("sign-in-key/appoints-a-device", "Confirm that device as the governors would")
                 .mustBeRefused(
-                        "AppointmentNeedsGovernors", () -> send(new AppointDevice(OFFICE.scope(), accountOf(disguise))));
+                        "AppointmentNeedsGovernors",
+                        () -> send(new AppointDevice(OFFICE.scope(), accountOf(disguise))));
         send(new Reject(sign(new RejectOrder(order, number(), RawCalls.soon(town), Optional.empty()), officer)));
     }
 
@@ -97,13 +99,13 @@ final class StolenSignInKey {
     }
 
     private void approve(Hash order, PrivateKey key) {
-        send(new Approve(
-                sign(new ApproveOrder(OFFICE, order, Hash.ZERO, number(), RawCalls.soon(town), Optional.empty()), key)));
+        send(new Approve(sign(
+                new ApproveOrder(OFFICE, order, Hash.ZERO, number(), RawCalls.soon(town), Optional.empty()), key)));
     }
 
     private void confirm(AccountId device) {
-        send(new Confirm(
-                sign(new ConfirmDevice(OFFICE.scope(), device, number(), RawCalls.soon(town), Optional.empty()), officer)));
+        send(new Confirm(sign(
+                new ConfirmDevice(OFFICE.scope(), device, number(), RawCalls.soon(town), Optional.empty()), officer)));
     }
 
     private <S extends Statement> Signed<S> sign(S statement, PrivateKey key) {

@@ -17,6 +17,8 @@ import {
   note,
   read,
   redraw,
+  session,
+  signFreshStatement,
   write,
 } from '../kit/kit.js';
 import { detailFacts, detailFields, typedDetails } from './details.js';
@@ -57,7 +59,10 @@ function newShopForm() {
   /** @param {Record<string, string>} values */
   const run = async (values) => {
     await connectAsShop(code);
-    await write('RegisterShop', { details: typedDetails(values), invitation: values.invitation.trim() || undefined });
+    const { organisation } = await read('AboutKit');
+    const choice = await signFreshStatement(session.client, 'members', 'OrganisationChoice', { organisation });
+    const invitation = values.invitation.trim() || undefined;
+    await write('RegisterShop', { details: typedDetails(values), invitation, choice });
     await redraw();
   };
   return form(fields, { label: t('registration.register'), run });
