@@ -28,6 +28,7 @@ import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
@@ -84,6 +85,7 @@ public final class BenchTown {
         for (AccountId person : persons) {
             calls.add(guest(role, person, scope));
             calls.add(new Enrol(scope, person, person.hash()));
+            calls.add(new AppointDevice(scope, person));
         }
         ledger.decide(calls);
     }

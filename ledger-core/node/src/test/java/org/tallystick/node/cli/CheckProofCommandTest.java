@@ -36,6 +36,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
@@ -235,7 +236,8 @@ class CheckProofCommandTest {
         cluster.decide(
                 new GrantToGuest(registrar, Terms.UNLIMITED),
                 new GrantToGuest(new Holder(office.role(), account, office.scope()), Terms.UNLIMITED),
-                new Enrol(office.scope(), account, account.hash()));
+                new Enrol(office.scope(), account, account.hash()),
+                new AppointDevice(office.scope(), account));
         return key;
     }
 
