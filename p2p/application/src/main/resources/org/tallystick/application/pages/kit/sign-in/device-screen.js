@@ -56,7 +56,12 @@ export async function ownDeviceCard(members) {
     t('device.own'),
     el('p', t('device.ownHint')),
     el('p', el('strong.device-code', codeOf(own.device)), ' ', stateOf(own)),
-    el('details', el('summary', t('device.noColleagues')), el('p', t('device.byGovernors')), el('p', el('code', command))),
+    el(
+      'details',
+      el('summary', t('device.noColleagues')),
+      el('p', t('device.byGovernors')),
+      el('p', el('code', command)),
+    ),
   );
 }
 
