@@ -1,5 +1,8 @@
 package org.tallystick.internal.attachment;
 
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -17,6 +20,9 @@ final class RecurringTask {
 
     static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
+    /** One call expires whenever the ledger pauses or its time jumps. Only more in a row than these are this node's problem. */
+    static final int TOLERATED_LOST_CALLS = 2;
+
     private static final Logger LOG = LoggerFactory.getLogger(RecurringTask.class);
 
     private final String verb;
@@ -27,6 +33,7 @@ final class RecurringTask {
     private volatile Optional<String> problem = Optional.empty();
     private boolean busy; // in a round or its pause; guarded by this, as what follows
     private boolean wanted;
+    private int lostCalls; // rounds in a row that have ended so
 
     /**
      * Makes a task that rests until it is woken.
@@ -52,7 +59,9 @@ final class RecurringTask {
     }
 
     private void ended(Throwable failure) {
-        if (failure != null && NodeResumingException.isBehind(Steps.causeOf(failure))) {
+        int lostInARow = countLostCalls(failure);
+        boolean isTolerated = lostInARow > 0 && lostInARow <= TOLERATED_LOST_CALLS;
+        if (isTolerated || (failure != null && NodeResumingException.isBehind(Steps.causeOf(failure)))) {
             wake();
             runtime.schedule(PAUSE_AFTER_FAILURE, this::rested);
             return;
@@ -71,6 +80,19 @@ final class RecurringTask {
                     verb,
                     SafeText.thrown(cause));
         }
+    }
+
+    private synchronized int countLostCalls(Throwable failure) {
+        boolean isLost =
+                failure != null && Steps.causeOf(failure) instanceof SubmitException call && isLost(call.result());
+        lostCalls = isLost ? lostCalls + 1 : 0;
+        return lostCalls;
+    }
+
+    /** Whether a call has come too late or is not known to be final, rather than being refused for what it is. */
+    private static boolean isLost(SubmitResult result) {
+        return !(result instanceof SubmitResult.Rejected rejected)
+                || rejected.rejection().reason() == Rejection.Reason.EXPIRED;
     }
 
     private synchronized void rested() {

@@ -1,5 +1,9 @@
 package org.tallystick.internal.attachment;
 
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.model.Hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -65,5 +69,41 @@ class RecurringTaskTest {
         time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
         rounds.get(2).complete(null);
         assertThat(task.problem()).isEmpty();
+    }
+
+    private void endRound(SubmitResult result) {
+        rounds.get(rounds.size() - 1).completeExceptionally(new SubmitException(result));
+        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+    }
+
+    private static SubmitResult rejected(Rejection.Reason reason) {
+        return new SubmitResult.Rejected(new Rejection(reason, "for the test"));
+    }
+
+    @Test
+    void callsThatExpireAreMadeAgainAndAreAProblemOnlyWhenThatGoesOn() {
+        task.wake();
+        time.passMoment();
+        endRound(rejected(Rejection.Reason.EXPIRED));
+        endRound(new SubmitResult.Dropped(Hash.ZERO, "it expired"));
+        assertThat(task.problem()).isEmpty();
+        assertThat(rounds).hasSize(3);
+
+        endRound(new SubmitResult.Indeterminate(Hash.ZERO, "it has expired"));
+        assertThat(task.problem()).isPresent();
+
+        rounds.get(3).complete(null);
+        task.wake();
+        time.pass(PAUSE);
+        endRound(rejected(Rejection.Reason.EXPIRED));
+        assertThat(task.problem()).isEmpty();
+    }
+
+    @Test
+    void aCallThatIsRejectedForAnotherReasonIsAProblemAtOnce() {
+        task.wake();
+        time.passMoment();
+        endRound(rejected(Rejection.Reason.QUOTA_EXCEEDED));
+        assertThat(task.problem()).isPresent();
     }
 }
