@@ -1,5 +1,9 @@
 package org.tallystick.projection;
 
+import java.util.concurrent.Callable;
+import org.tallystick.api.Projection.RowPage;
+import org.tallystick.api.Projection.Selection;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -68,6 +72,7 @@ public final class SqlProjection implements Projection {
     private final DataSource source;
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
+    private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
     private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Ledger ledger;
@@ -146,13 +151,16 @@ public final class SqlProjection implements Projection {
     /**
      * As {@link #erasing}, but changes this projection, for a service that is handed it by its host.
      *
+     * @param creation makes the table if it is missing. The projection runs it on its own thread whenever it connects, before it
+     *     looks for the table. A failure counts as one of the database.
      * @throws IllegalStateException once it has started
      */
-    public synchronized void alsoErase(String table, String column) {
+    public synchronized void alsoErase(String table, String column, Callable<?> creation) {
         if (ledger != null) {
             throw new IllegalStateException("name the tables with derived rows before the projection starts");
         }
         derived = erasing(table, column).derived;
+        creations.add(creation);
     }
 
     /** The beginning of the names of its tables. */
@@ -218,6 +226,9 @@ public final class SqlProjection implements Projection {
     private void run() {
         do {
             try {
+                for (Callable<?> creation : creations) {
+                    creation.call();
+                }
                 connectAndFollow();
             } catch (Exception | OutOfMemoryError | LinkageError e) {
                 report(e);

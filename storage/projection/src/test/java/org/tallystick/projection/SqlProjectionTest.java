@@ -1,5 +1,8 @@
 package org.tallystick.projection;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -113,6 +116,32 @@ class SqlProjectionTest {
 
             lists.close();
             assertThatThrownBy(() -> lists.list(all("given"))).isInstanceOf(LedgerBusyException.class);
+        }
+    }
+
+    @Test
+    void aServiceMakesItsTableBeforeTheProjectionLooksForIt() throws SQLException {
+        try (Connection host = source.getConnection();
+                Statement statement = host.createStatement()) {
+            AtomicLong tablesBefore = new AtomicLong(-1);
+            lists.alsoErase("terms", "commitment", () -> {
+                try (ResultSet count = statement.executeQuery(
+                        "select count(*) from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = current_schema")) {
+                    count.next();
+                    tablesBefore.set(count.getLong(1));
+                }
+                return statement.execute("create table terms (commitment varchar(64))");
+            });
+            try (Ledger ledger = Town.node(directory)
+                    .storage(new InMemoryStorage())
+                    .service(lists)
+                    .open()) {
+                Town.call(ledger, Town.grant(1, 1, ""));
+                ProjectionContract.inStep(ledger);
+                assertThat(tablesBefore).hasValue(0);
+                assertThat(lists.warnings()).isEmpty();
+                assertThatIllegalStateException().isThrownBy(() -> lists.alsoErase("late", "commitment", () -> null));
+            }
         }
     }
 }

@@ -86,7 +86,10 @@ public final class ApplicationService implements LedgerService, WebApplication {
 
         ApplicationService service = new ApplicationService(kit, blueprint);
         service.plan();
-        projection.alsoErase(TermTable.NAME, TermTable.COMMITMENT);
+        projection.alsoErase(TermTable.NAME, TermTable.COMMITMENT, () -> {
+            new TermTable(lists.database()).create();
+            return null;
+        });
         setup.builder().service(service).onErased(order -> service.forget(order.commitments()));
         gateway.publicScope("client").application(service);
     }

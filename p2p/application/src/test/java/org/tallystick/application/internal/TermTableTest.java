@@ -1,5 +1,11 @@
 package org.tallystick.application.internal;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -82,5 +88,29 @@ class TermTableTest {
     void findsTheNewestVersionsBeforeAPosition() throws SQLException {
         assertThat(table.rowsBefore("van", Long.MAX_VALUE, 9)).containsExactly(row("van", 2), row("van", 1));
         assertThat(table.rowsBefore("van", 2, 9)).containsExactly(row("van", 1));
+    }
+
+    /** The projection and both indexes of an auditor's node do this at a start. H2 alone would answer with a general error. */
+    @Test
+    void severalThreadsMayCreateTheTablesAtOnce() throws Exception {
+        int threads = 3;
+        CyclicBarrier together = new CyclicBarrier(threads);
+        Callable<Void> creation = () -> {
+            together.await();
+            new TermTable(database).create();
+            return null;
+        };
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try {
+            for (int start = 0; start < 10; start++) {
+                database.write(sql -> SqlConnections.update(sql, "drop table kit_cursors, " + TermTable.NAME));
+                for (Future<Void> created : pool.invokeAll(Collections.nCopies(threads, creation))) {
+                    created.get();
+                }
+            }
+        } finally {
+            pool.shutdownNow();
+        }
+        assertThat(table.cursor("town")).isEmpty();
     }
 }
