@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { createPrivateKey, createPublicKey, randomBytes, randomInt, sign, verify } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import test from 'node:test';
 import { publicKeyOfSeed, signWithSeed, verifySignature } from '#gateway/js/client/ed25519.js';
@@ -6,6 +7,7 @@ import { isSignedBy } from '#gateway/js/client/keys.js';
 import { Key, fromHex, toHex } from '#gateway/tallystick.js';
 
 const MESSAGE = Uint8Array.of(1, 2, 3);
+const PKCS8_BEFORE_SEED = Buffer.from('302e020100300506032b657004220420', 'hex');
 const PUBLISHED = `${process.env.TALLYSTICK_VECTORS}/ed25519`;
 const NEEDS_VECTORS = { skip: !existsSync(PUBLISHED) && 'TALLYSTICK_VECTORS names no folder with vectors' };
 
@@ -38,6 +40,24 @@ test('a portable key signs the same bytes as OpenSSL', async () => {
     const [portable, native] = [await Key.fromSeed(seed, { portable: true }), await Key.fromSeed(seed)];
     assert.notEqual(portable.secret.constructor, native.secret.constructor);
     assert.equal(await portable.sign(message), await native.sign(message));
+  }
+});
+
+test("random keys, signatures and damaged ones agree with Node's", async () => {
+  for (let round = 0; round < 32; round++) {
+    const [seed, message] = [randomBytes(32), randomBytes(randomInt(1, 300))];
+    const secret = createPrivateKey({ key: Buffer.concat([PKCS8_BEFORE_SEED, seed]), format: 'der', type: 'pkcs8' });
+    const encodedKey = createPublicKey(secret).export({ format: 'der', type: 'spki' });
+    const [publicKey, signature] = [encodedKey.subarray(-32), sign(null, message, secret)];
+    const input = `seed ${toHex(seed)}, message ${toHex(message)}`;
+    assert.equal(toHex(await publicKeyOfSeed(seed)), toHex(publicKey), input);
+    assert.equal(toHex(await signWithSeed(seed, message)), toHex(signature), input);
+    assert.equal(await verifySignature(publicKey, signature, message), true, input);
+
+    const damaged = [publicKey, signature, message][round % 3];
+    damaged[randomInt(damaged.length)] ^= 1 << randomInt(8);
+    const expected = verify(null, message, { key: encodedKey, format: 'der', type: 'spki' }, signature);
+    assert.equal(await verifySignature(publicKey, signature, message), expected, `${input}, ${toHex(damaged)}`);
   }
 });
 
