@@ -51,3 +51,13 @@ test('a stored answer stands in for a server that is away, and not after a refus
   await assert.rejects(readOrRecall('Shop'), { reason: 'NotAllowed' });
   await assert.rejects(readOrRecall('Shop'), { reason: 'UNREACHABLE' });
 });
+
+test("after a write that came too late, the next one goes by the server's clock again", async (context) => {
+  const client = await madeUpClient({ Late: () => fail('RequestExpired', 422), Pay: () => true });
+  await sendWrite(client, 'Pay', {});
+  const anHourLater = Date.now() + 3_600_000;
+  context.mock.method(Date, 'now', () => anHourLater);
+  await assert.rejects(sendWrite(client, 'Late', {}), { reason: 'RequestExpired' });
+  await sendWrite(client, 'Pay', {});
+  assert.equal(Date.parse(client.sent[2].fields.validUntil) - Date.parse(SERVER_TIME), 5 * 60_000);
+});

@@ -156,3 +156,64 @@ test('calls at the same time take different lanes, and a failed one frees its la
   await assert.rejects(lanes.inFreeLane(() => Promise.reject(new Error())));
   assert.deepEqual(await Promise.all([take(), take(), take()]), [0, 1, 0]);
 });
+
+const GATEWAY_TIME = Date.parse('2030-01-01T00:00:00Z');
+const MINUTE = 60_000;
+
+/**
+ * Plays a gateway that takes a token only if it ends within ten minutes of its own time.
+ * @param {TestContext} context
+ */
+function gatewayWithClock(context) {
+  const gateway = { time: GATEWAY_TIME, shownTime: () => new Date(gateway.time).toISOString(), refusals: 0 };
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address, /** @type {RequestInit} */ init) => {
+    const { pathname } = new URL(address);
+    if (pathname === '/health/live') {
+      return Response.json({ chainId: CHAIN_ID, time: gateway.shownTime() });
+    }
+    const left = Number(new Headers(init.headers).get('authorization')?.split('.')[1]) - gateway.time;
+    if (left <= 0 || left > 10 * MINUTE) {
+      gateway.refusals++;
+      return problem(401, left <= 0 ? 'EXPIRED' : 'VALID_TOO_LONG');
+    }
+    return Response.json(FIXED_ANSWERS[pathname] ?? { height: '1' });
+  });
+  return gateway;
+}
+
+test("a page signs in whether its clock is behind or ahead, and when the gateway's is set", async (context) => {
+  for (const error of [-10_000 * MINUTE, 60 * MINUTE]) {
+    const gateway = gatewayWithClock(context);
+    const client = await connect(URL_OF_GATEWAY, {
+      key: KEY_A,
+      now: () => GATEWAY_TIME + error,
+      takesGatewayTime: true,
+    });
+    assert.equal(client.now(), GATEWAY_TIME);
+    for (const jump of [5_000 * MINUTE, -60 * MINUTE]) {
+      gateway.time += jump;
+      assert.deepEqual(await client.get('/v1/status'), { height: '1' });
+      assert.equal(client.now(), gateway.time);
+    }
+  }
+});
+
+test('a gateway cannot set the clock of a client that has not allowed it', async (context) => {
+  const gateway = gatewayWithClock(context);
+  const client = await connect(URL_OF_GATEWAY, { key: KEY_A, now: () => GATEWAY_TIME });
+  gateway.time += 60 * MINUTE;
+  await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
+  assert.equal(client.now(), GATEWAY_TIME);
+});
+
+test('a gateway that refuses its own time is asked twice, and one that shows no time once', async (context) => {
+  const gateway = gatewayWithClock(context);
+  const client = await connect(URL_OF_GATEWAY, { key: KEY_A, now: () => GATEWAY_TIME, takesGatewayTime: true });
+  gateway.time += 60 * MINUTE;
+  gateway.shownTime = () => 'soon';
+  await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
+  assert.deepEqual([gateway.refusals, client.now()], [1, GATEWAY_TIME]);
+  gateway.shownTime = () => new Date(GATEWAY_TIME).toISOString();
+  await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
+  assert.equal(gateway.refusals, 3);
+});

@@ -58,7 +58,7 @@ class TownAuditIT extends TownBrowser {
         if (scheme != null) {
             return;
         }
-        LocalDate first = town.today().minusDays(20); // a browser cannot sign in once the town's clock has been moved
+        LocalDate first = town.today().minusDays(20); // so the clock of the shared town stays as it is
         scheme = town.carryOut(new CreateScheme(
                         SchemeDesk.budget("Meedoen"), first, first.plusYears(1), 100_000, 1, false, false))
                 .scheme();

@@ -82,7 +82,7 @@ async function keepUpToDate(client, signal) {
 /** Connects with the key of a sign-in, or else this browser's, to the ledger that this browser first saw at this address. */
 async function openSession() {
   session.key = (await currentSignIn())?.key ?? (await Key.load());
-  const client = await connect(GATEWAY, { key: session.key });
+  const client = await connect(GATEWAY, { key: session.key, takesGatewayTime: true });
   client.trust = storedTrust(client.chainId);
   checkSameLedger(client.chainId);
   session.client = client;

@@ -22,6 +22,7 @@ export default {
   'frame.cannotOpen': 'This page does not open',
   'frame.forStaff': 'For staff',
   'frame.skip': 'Skip to the content',
+  'frame.wrongClock': 'The clock of this device is wrong: it is {time}. Set it, and reload the page.',
   'order.waits': 'This waits for a colleague.',
   'order.nothingChangedYet': 'Nothing changes until another person has approved it.',
   'paper.print': 'Print',

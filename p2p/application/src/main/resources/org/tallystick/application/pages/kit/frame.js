@@ -1,7 +1,9 @@
 // What stands around every screen: the header with its navigation, the title, and the footer.
-import { el, fill, note } from '../../parts.js';
+import { el, fill, note, session } from '../../parts.js';
+import { formatMoment } from './formats.js';
 import { signInBar } from './sign-in.js';
 import { t } from './texts.js';
+import { MINUTE } from './time.js';
 import { find } from './widgets.js';
 
 /** @import { Child } from '../../parts.js' */
@@ -16,6 +18,8 @@ import { find } from './widgets.js';
  * @property {boolean} hasStorage whether the browser has passed its check
  * @property {Child} content
  */
+
+const TOLERATED_CLOCK_ERROR = MINUTE;
 
 /** Tells screen readers that the content is about to change. */
 export function showBusy() {
@@ -44,10 +48,17 @@ export function showPage(application, page, message) {
   const title = el('h1', { tabindex: -1 }, page.screen.title);
   const isNote = message instanceof Element && message.matches('.note');
   const alert = message ? el('div', { role: 'alert' }, isNote ? message : note('good', message)) : null;
-  fill(main, title, alert, page.content);
+  fill(main, title, alert, clockWarning(), page.content);
   find(main, '[autofocus]', title).focus();
   scrollTo(0, 0);
   main.ariaBusy = null;
+}
+
+/** Requests go by the server's time, but what a page does without a connection goes by this device's. */
+function clockWarning() {
+  const serverTime = session.client?.now() ?? Date.now();
+  const isWrong = Math.abs(serverTime - Date.now()) > TOLERATED_CLOCK_ERROR;
+  return isWrong && note('warn', t('frame.wrongClock', { time: formatMoment(serverTime) }));
 }
 
 /** @param {HTMLElement} main */

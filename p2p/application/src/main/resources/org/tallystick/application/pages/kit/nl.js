@@ -22,6 +22,8 @@ export default {
   'frame.cannotOpen': 'Deze pagina opent niet',
   'frame.forStaff': 'Voor medewerkers',
   'frame.skip': 'Naar de inhoud',
+  'frame.wrongClock':
+    'De klok van dit apparaat staat verkeerd: het is {time}. Zet hem goed, en laad de pagina opnieuw.',
   'order.waits': 'Dit wacht op een collega.',
   'order.nothingChangedYet': 'Er verandert niets totdat een ander het heeft goedgekeurd.',
   'paper.print': 'Afdrukken',

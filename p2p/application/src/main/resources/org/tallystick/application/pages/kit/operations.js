@@ -35,7 +35,7 @@ export async function learnChainId() {
  * @returns {Promise<Client>}
  */
 export async function clientFor(key) {
-  const client = await connect(GATEWAY, { chainId: await learnChainId(), key });
+  const client = await connect(GATEWAY, { chainId: await learnChainId(), key, takesGatewayTime: true });
   client.trust = storedTrust(client.chainId);
   return client;
 }

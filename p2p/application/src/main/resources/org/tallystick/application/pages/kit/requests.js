@@ -30,7 +30,7 @@ const knownKits = new WeakMap();
 const unanswered = new WeakMap();
 
 /**
- * What the server says of itself; asked once for each client.
+ * What the server says of itself; asked once for each client, and again after a write has come too late.
  * @param {Client} client
  * @returns {Promise<AboutKit & {clockOffset: number}>} with how far the server's clock is ahead of the browser's
  */
@@ -103,6 +103,9 @@ export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES
       return await client.app(operation, sent.envelope);
     } catch (error) {
       const { reason, status } = /** @type {Problem} */ (error);
+      if (reason === 'RequestExpired') {
+        knownKits.delete(client); // one of the clocks may have been set since
+      }
       if (reason === 'INTERNAL' || !(isUnreachable(error) || status === TOO_MANY_REQUESTS)) {
         throw error;
       }

@@ -2,7 +2,7 @@
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
-import { Connection, queryString } from './connection.js';
+import { Connection, queryString, settableClock } from './connection.js';
 import { check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
@@ -32,6 +32,8 @@ import { encodeCall } from './values.js';
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
  * @property {() => number} [now] a clock in Unix milliseconds
+ * @property {boolean} [takesGatewayTime] goes by the gateway's time once that refuses a token for its time. The gateway can
+ *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
  */
@@ -95,7 +97,15 @@ export async function connect(url, options = {}) {
   const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
   const { checkpoint, acceptRecoveries = [] } = options;
   const { origin, pathname } = new URL(url, globalThis.location?.href);
-  const caller = { origin, url: origin + pathname.replace(/\/+$/, ''), keys: [...keys], account, now, chainId: '' };
+  const clock = options.takesGatewayTime ? settableClock(now) : { now };
+  const caller = {
+    origin,
+    url: origin + pathname.replace(/\/+$/, ''),
+    keys: [...keys],
+    account,
+    ...clock,
+    chainId: '',
+  };
   const connection = new Connection(caller);
   caller.chainId = options.chainId ?? (await connection.health()).chainId;
 
@@ -128,6 +138,7 @@ export class Client {
     /** The account that signs in and makes calls; undefined for a client without keys. */
     this.account = caller.account;
     this.now = caller.now;
+    this.setClock = caller.setClock;
     this.chainId = caller.chainId;
     this.genesis = genesis;
     /** What the proofs of this client start from. It may be replaced. */

@@ -14,6 +14,7 @@ import { signWithAll } from './keys.js';
  * @property {readonly (Key | KeyData)[]} keys empty for a caller that does not sign in
  * @property {string} account for which the keys sign
  * @property {() => number} now a clock in Unix milliseconds
+ * @property {(time: number) => void} [setClock] sets that clock; absent if the gateway has no say in it
  */
 
 /** @typedef {string | number | bigint | boolean | null | undefined} QueryValue */
@@ -29,10 +30,15 @@ const BEHIND_PATIENCE_MILLIS = 10_000;
 const BEHIND_RETRY_MILLIS = 200;
 
 const TOKEN_LIFETIME_MILLIS = 300_000;
+const NO_TOKEN = { text: '', validUntil: 0 };
 
 /** A token with less time left is replaced. */
 const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 
+/** Why a gateway refuses a token that was signed by a wrong clock. */
+const CLOCK_REASONS = ['EXPIRED', 'VALID_TOO_LONG'];
+
+const UNAUTHORIZED = 401;
 const REQUEST_TIMEOUT = 408;
 const TOO_MANY_REQUESTS = 429;
 
@@ -52,6 +58,20 @@ export function pause(millis, signal) {
     const timer = setTimeout(end, signal?.aborted ? 0 : millis);
     signal?.addEventListener('abort', end);
   });
+}
+
+/**
+ * A clock that runs as another does, and can be set.
+ * @param {() => number} now
+ */
+export function settableClock(now) {
+  let offset = 0;
+  return {
+    now: () => now() + offset,
+    setClock: (/** @type {number} */ time) => {
+      offset = time - now();
+    },
+  };
 }
 
 /**
@@ -115,7 +135,7 @@ function timeoutFor(body) {
 export class Connection {
   #caller;
   #onLostBlocks;
-  #token = { text: '', validUntil: 0 };
+  #token = NO_TOKEN;
 
   /** The highest block that a call or a stream has shown. Nodes that lack it do not answer this connection. */
   #height = 0;
@@ -195,7 +215,8 @@ export class Connection {
   }
 
   /**
-   * Makes one request, which is a POST if it has a body.
+   * Makes one request, which is a POST if it has a body. If the gateway refuses the token for its time, it has not acted:
+   * a caller that takes the gateway's time then sets its clock, and asks with a new token.
    * @param {string} path
    * @param {string | FormData | undefined} body JSON, or a form
    * @param {AbortSignal} signal
@@ -203,6 +224,29 @@ export class Connection {
    * @throws {LedgerError} the gateway's problem, PROXY_REJECTED or UNREACHABLE
    */
   async requestOnce(path, body, signal) {
+    try {
+      return await this.#exchange(path, body, signal);
+    } catch (thrown) {
+      const { status, reason } = /** @type {LedgerError} */ (thrown);
+      if (!this.#caller.setClock || status !== UNAUTHORIZED || !CLOCK_REASONS.includes(reason)) {
+        throw thrown;
+      }
+      const time = Date.parse((await this.health()).time);
+      if (Number.isNaN(time)) {
+        throw thrown;
+      }
+      this.#caller.setClock(time);
+      this.#token = NO_TOKEN;
+      return this.#exchange(path, body, signal);
+    }
+  }
+
+  /**
+   * @param {string} path
+   * @param {string | FormData | undefined} body
+   * @param {AbortSignal} signal
+   */
+  async #exchange(path, body, signal) {
     /** @type {Record<string, string>} */
     const headers = {};
     if (typeof body === 'string') {
