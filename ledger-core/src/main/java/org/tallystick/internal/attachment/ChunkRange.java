@@ -18,7 +18,8 @@ final class ChunkRange extends InputStream {
     private int position;
 
     ChunkRange(ChunkSource source, int from, int size, Optional<Hash> expected) throws IOException {
-        if (from < 0) {
+        boolean isWronglyEmpty = size == 0 && expected.isPresent() && !isDigest(expected.get());
+        if (from < 0 || isWronglyEmpty) {
             throw AttachmentContent.mismatch();
         }
         this.source = source;
@@ -53,11 +54,16 @@ final class ChunkRange extends InputStream {
         }
         digest.update(chunk, inChunk, count);
         boolean isLast = position + count == end;
-        if (isLast && expected.isPresent() && !Hash.of(digest.digest()).equals(expected.get())) {
+        if (isLast && expected.isPresent() && !isDigest(expected.get())) {
             throw AttachmentContent.mismatch();
         }
         System.arraycopy(chunk, inChunk, into, offset, count);
         position += count;
         return count;
+    }
+
+    /** Whether the bytes read so far have a hash. Ends the digest. */
+    private boolean isDigest(Hash hash) {
+        return Hash.of(digest.digest()).equals(hash);
     }
 }

@@ -22,13 +22,21 @@ import org.tallystick.model.TransactionSignature;
 /** Offers new attachments to the other holders, and collects their signatures of custody. Thread-safe. */
 final class CustodyCollector {
 
-    private final HolderParts parts;
+    /** Offers an attachment to another holder; see {@link HolderClient#offer}. */
+    @FunctionalInterface
+    interface Offers {
+        CompletableFuture<Bytes> offer(PublicKey holder, Deposit deposit);
+    }
+
+    private final Hash chainId;
+    private final Offers peers;
     private final Signer nodeKey;
     private final SignatureVerifier verifier;
     private final Map<Hash, ClassRules> openOffers = new ConcurrentHashMap<>();
 
-    CustodyCollector(HolderParts parts, Signer nodeKey, SignatureVerifier verifier) {
-        this.parts = parts;
+    CustodyCollector(Hash chainId, Offers peers, Signer nodeKey, SignatureVerifier verifier) {
+        this.chainId = chainId;
+        this.peers = peers;
         this.nodeKey = nodeKey;
         this.verifier = verifier;
     }
@@ -68,22 +76,30 @@ final class CustodyCollector {
         Signatures(Deposit deposit, ClassRules rules) {
             this.deposit = deposit;
             this.rules = rules;
-            this.message = deposit.message(parts.link().chainId()).toArray();
+            this.message = deposit.message(chainId).toArray();
         }
 
         CompletableFuture<?> ask(Custodian holder) {
-            if (parts.register().isSelf(holder)) {
+            if (holder.node().equals(nodeKey.publicKey())) {
                 add(holder, nodeKey.sign(message));
                 return Steps.done();
             }
-            return parts.peers().offer(holder.node(), deposit).whenComplete((signature, failure) -> {
+            return peers.offer(holder.node(), deposit).whenComplete((signature, failure) -> {
                 if (failure != null) {
                     refusals.add(holder.organisation() + ": "
                             + Steps.causeOf(failure).getMessage());
-                } else if (!enough.isDone() && verifier.verify(holder.node(), message, signature)) {
-                    add(holder, signature);
+                } else if (!enough.isDone()) {
+                    verifyAndAdd(holder, signature);
                 }
             });
+        }
+
+        private void verifyAndAdd(Custodian holder, Bytes signature) {
+            if (verifier.verify(holder.node(), message, signature)) {
+                add(holder, signature);
+            } else {
+                refusals.add(holder.organisation() + ": its signature is wrong");
+            }
         }
 
         private void add(Custodian holder, Bytes signature) {

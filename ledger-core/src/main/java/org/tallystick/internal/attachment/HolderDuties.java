@@ -42,7 +42,7 @@ final class HolderDuties {
                 options.holdsFor(),
                 executor,
                 new RegisterScanner(parts, unnamed, replicator, auditor),
-                new LapsedDepositSweeper(parts, unnamed));
+                new LapsedDepositSweeper(parts.link(), parts.runtime(), parts.register(), parts.files(), unnamed));
 
         HolderRuntime runtime = parts.runtime();
         this.erasing = new RecurringTask("erase", ERASURE_PAUSE, runtime, this::erase);

@@ -31,11 +31,11 @@ final class LapsedDepositSweeper {
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
 
-    LapsedDepositSweeper(HolderParts parts, UnnamedDeposits unnamed) {
-        this.link = parts.link();
-        this.runtime = parts.runtime();
-        this.register = parts.register();
-        this.files = parts.files();
+    LapsedDepositSweeper(AttachmentLink link, HolderRuntime runtime, RegisterClient register, SealedFiles files, UnnamedDeposits unnamed) {
+        this.link = link;
+        this.runtime = runtime;
+        this.register = register;
+        this.files = files;
         this.unnamed = unnamed;
         this.timeBlocks = new CallAllowance(TIME_BLOCKS_AT_ONCE, TIME_BLOCK_INTERVAL, runtime::nanoTime);
     }

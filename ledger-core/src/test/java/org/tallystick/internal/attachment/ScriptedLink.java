@@ -1,5 +1,8 @@
 package org.tallystick.internal.attachment;
 
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -56,6 +59,9 @@ final class ScriptedLink implements AttachmentLink {
     final Queue<byte[]> sent = new ArrayDeque<>();
 
     Optional<Projection.Erased> projection = Optional.empty();
+    final Map<Hash, Registration> entries = new HashMap<>();
+    Instant clock = NOW;
+    Instant blockTime = NOW;
 
     private final List<Hash> blocks = new ArrayList<>(List.of(Sha256.hash(Bytes.utf8("genesis"))));
     private final List<ErasureOrder> orders = new ArrayList<>();
@@ -108,8 +114,8 @@ final class ScriptedLink implements AttachmentLink {
             return (R) Optional.of(orders.get((int) order.turn() - 1));
         } else if (query instanceof RulesOf) {
             return (R) new ClassRules(1, 0, List.of(TOWN, ARCHIVE), List.of(), List.of());
-        } else if (query instanceof EntryOf) {
-            return (R) Optional.empty();
+        } else if (query instanceof EntryOf wanted) {
+            return (R) Optional.ofNullable(entries.get(wanted.commitment()));
         } else if (query instanceof DueFor) {
             return (R) List.of();
         }
@@ -130,7 +136,7 @@ final class ScriptedLink implements AttachmentLink {
 
     @Override
     public BlockRef head() {
-        return new BlockRef(blocks.size() - 1L, blocks.get(blocks.size() - 1), Hash.ZERO, NOW);
+        return new BlockRef(blocks.size() - 1L, blocks.get(blocks.size() - 1), Hash.ZERO, blockTime);
     }
 
     @Override
@@ -165,7 +171,7 @@ final class ScriptedLink implements AttachmentLink {
 
     @Override
     public Instant now() {
-        return NOW;
+        return clock;
     }
 
     @Override

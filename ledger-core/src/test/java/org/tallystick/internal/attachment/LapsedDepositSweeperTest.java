@@ -1,0 +1,88 @@
+package org.tallystick.internal.attachment;
+
+import org.junit.jupiter.api.BeforeEach;
+import java.util.Optional;
+import java.io.IOException;
+import org.tallystick.model.Hash;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.AccountId;
+import org.tallystick.testkit.store.InMemoryAttachments;
+import java.time.Instant;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import java.util.List;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.internal.attachment.ScriptedLink.NOW;
+
+class LapsedDepositSweeperTest {
+    private static final Instant MUCH_LATER = NOW.plus(Duration.ofDays(1));
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final ScriptedLink link = new ScriptedLink();
+    private SealedFiles files;
+    private UnnamedDeposits unnamed;
+    private LapsedDepositSweeper sweeper;
+    private Hash deposit;
+
+    @BeforeEach
+    void depositWhatACallCanNameUntilNow() throws IOException {
+        InMemoryAttachments disk = new InMemoryAttachments();
+        files = new SealedFiles(disk, disk, disk.open());
+        deposit = files.put("town", NOW, () -> {}, out -> AttachmentContent.write(Hash.ZERO, List.of(), SaltSource.SECURE, out))
+                .commitment();
+        unnamed = new UnnamedDeposits(files);
+        RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, time.runtime());
+        sweeper = new LapsedDepositSweeper(link, time.runtime(), register, files, unnamed);
+    }
+
+    private void sweep(Instant clock, Instant blockTime) throws IOException {
+        link.clock = clock;
+        link.blockTime = blockTime;
+        CompletableFuture<Void> round = sweeper.sweep();
+        time.pass(Duration.ofSeconds(1));
+        assertThat(round).isCompleted();
+    }
+
+    @Test
+    void aDepositIsErasedOnceAFinalBlockIsPastItsEnd() throws IOException {
+        sweep(MUCH_LATER, NOW.plusMillis(1));
+
+        assertThat(files.find(deposit)).isEmpty();
+        assertThat(unnamed.all()).isEmpty();
+        assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void aDepositThatIsNotYetOverdueCostsNoBlock() throws IOException {
+        sweep(NOW.plus(AttachmentsContract.DEPOSIT_TIME), NOW);
+
+        assertThat(unnamed.all()).containsExactly(deposit);
+        assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void aClockThatIsAheadErasesNothingAndCausesOnlyAFewBlocks() throws IOException {
+        for (int round = 0; round < 20; round++) {
+            sweep(MUCH_LATER, NOW);
+        }
+
+        assertThat(files.find(deposit)).isPresent();
+        assertThat(link.calls).hasSize(10);
+    }
+
+    @Test
+    void aDepositThatACallHasNamedStays() throws IOException {
+        AccountId parent = new AccountId(Hash.ZERO);
+        DepositTerms terms = new DepositTerms("Bill", ScriptedLink.BENEFITS, parent, parent, Optional.empty(), NOW);
+        link.entries.put(
+                deposit,
+                new Registration(deposit, terms, NOW, MUCH_LATER, List.of(), Optional.empty(), Optional.empty(), List.of()));
+        sweep(MUCH_LATER, MUCH_LATER);
+
+        assertThat(files.find(deposit)).isPresent();
+        assertThat(unnamed.all()).isEmpty();
+    }
+}
