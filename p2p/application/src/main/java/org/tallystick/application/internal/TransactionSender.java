@@ -52,16 +52,13 @@ public final class TransactionSender {
     /** Signs a call once, and sends it until it is final. A lane whose transaction has an unknown fate is not used again. */
     public Optional<Object> send(ContractCodec codec, Call<?> call) {
         int lane = Objects.requireNonNullElseGet(freeLanes.pollFirst(), lanes::getAndIncrement);
-        NextInLane next = read(NextInLane.class, sender.get("/v1/accounts/" + account + "/lanes/" + lane));
-        Transaction body = Transaction.builder(chainId, account)
-                .place(lane, next.sequence())
-                .validUntil(next.validUntil())
-                .call(codec.id(), codec.encode(call))
-                .resourceLimit(next.resourceLimit())
-                .build();
-        SignedBody signed = new SignedBody(
-                TransactionCodec.encodeBody(body),
-                TransactionCodec.sign(body, List.of(key)).witnesses());
+        SignedBody signed;
+        try {
+            signed = sign(lane, codec, call);
+        } catch (RuntimeException neverSent) {
+            freeLanes.addFirst(lane);
+            throw neverSent;
+        }
         Fate fate;
         try {
             fate = read(Fate.class, sender.postTo("/v1/transactions", TypedJson.write(signed)));
@@ -78,6 +75,19 @@ public final class TransactionSender {
             throw new LedgerException("the transaction has ended as " + fate.status());
         }
         return fate.receipt().flatMap(Executed::result);
+    }
+
+    private SignedBody sign(int lane, ContractCodec codec, Call<?> call) {
+        NextInLane next = read(NextInLane.class, sender.get("/v1/accounts/" + account + "/lanes/" + lane));
+        Transaction body = Transaction.builder(chainId, account)
+                .place(lane, next.sequence())
+                .validUntil(next.validUntil())
+                .call(codec.id(), codec.encode(call))
+                .resourceLimit(next.resourceLimit())
+                .build();
+        return new SignedBody(
+                TransactionCodec.encodeBody(body),
+                TransactionCodec.sign(body, List.of(key)).witnesses());
     }
 
     private static <T> T read(Class<T> type, String json) {

@@ -1,0 +1,82 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Clock;
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import java.io.IOException;
+import java.time.InstantSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Map;
+import java.time.Instant;
+import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.time.ZoneOffset;
+import org.tallystick.application.internal.ScriptedGateway.Received;
+
+class OperationSenderTest {
+    private ScriptedGateway gateway;
+    private OperationSender sender;
+
+    @BeforeEach
+    void start() throws IOException {
+        gateway = new ScriptedGateway();
+        sender = gateway.sender(Clock.systemUTC());
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+    }
+
+    @Test
+    void theSameRequestIsSentUntilItIsAnswered() {
+        gateway.then(503, "{}").then(502, "<html>").then(202, "{}").then(200, "7");
+
+        assertThat(sender.post("Pay", "{\"to\":\"Zoë\"}")).isEqualTo("7");
+        assertThat(gateway.received).hasSize(4).containsOnly(gateway.received.get(0));
+        assertThat(gateway.received.get(0).path()).isEqualTo("/app/Pay");
+        assertThat(gateway.received.get(0).body()).isEqualTo("{\"to\":\"Zoë\"}");
+    }
+
+    @Test
+    void aRefusalKeepsItsReasonAndValuesAndAFaultIsNotRepeated() {
+        gateway.then(422, "{'reason':'WrongPin','detail':'','values':{'triesLeft':2}}")
+                .then(400, "{'reason':'MALFORMED','detail':'Pay.to is missing'}")
+                .then(500, "{'reason':'INTERNAL','detail':'see the log'}");
+
+        assertThatThrownBy(() -> sender.post("Pay", "{}"))
+                .hasMessage("WrongPin")
+                .isInstanceOfSatisfying(
+                        OperationRejectedException.class,
+                        refusal -> assertThat(refusal.values()).isEqualTo(Map.of("triesLeft", 2L)));
+        assertThatIllegalArgumentException().isThrownBy(() -> sender.post("Pay", "{}")).withMessage("Pay.to is missing");
+        assertThatThrownBy(() -> sender.post("Pay", "{}")).hasMessage("status 500, INTERNAL: see the log");
+    }
+
+    @Test
+    void theTokenFollowsNoRedirect() {
+        gateway.then(307, "<html>");
+
+        assertThatThrownBy(() -> sender.get("/v1/me")).hasMessage("the status 307 does not come from a gateway");
+        assertThat(gateway.received).extracting(Received::path).containsExactly("/v1/me");
+    }
+
+    @Test
+    void aTokenServesUntilItsLastMinute() {
+        AtomicReference<Instant> now = new AtomicReference<>();
+        InstantSource time = now::get;
+        OperationSender timed = gateway.sender(time.withZone(ZoneOffset.UTC));
+        for (int second : new int[] {0, 240, 241}) {
+            now.set(Instant.ofEpochSecond(second));
+            gateway.then(200, "{}");
+            timed.get("/v1/me");
+        }
+
+        List<String> tokens = gateway.received.stream().map(Received::authorization).toList();
+        assertThat(tokens.get(1)).isEqualTo(tokens.get(0)).isNotEqualTo(tokens.get(2));
+    }
+}

@@ -1,0 +1,72 @@
+package org.tallystick.application.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.time.Clock;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.tallystick.testkit.MockSigner;
+import java.io.IOException;
+import java.util.Queue;
+import org.tallystick.model.Hash;
+import org.tallystick.gateway.ReaderStatement;
+import java.net.InetAddress;
+import org.tallystick.model.AccountId;
+import java.net.URI;
+import java.net.InetSocketAddress;
+import org.tallystick.crypto.Signer;
+import java.util.Objects;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.tallystick.codec.AccountCodec;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+/** A gateway on loopback that gives prepared answers in their order. */
+final class ScriptedGateway implements AutoCloseable {
+    static final Signer KEY = MockSigner.numbered(1);
+
+    final List<Received> received = new CopyOnWriteArrayList<>();
+    private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final HttpServer server;
+
+    record Received(String path, String authorization, String body) {}
+
+    private record Answer(int status, String body) {}
+
+    ScriptedGateway() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    /** Adds an answer, in whose body an apostrophe stands for a quotation mark. */
+    ScriptedGateway then(int status, String body) {
+        answers.add(new Answer(status, body.replace('\'', '"')));
+        return this;
+    }
+
+    OperationSender sender(Clock clock) {
+        URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+        AccountId account = AccountCodec.idOf(KEY.publicKey());
+        return new OperationSender(address, clock, until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY));
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            received.add(new Received(
+                    exchange.getRequestURI().getPath(),
+                    exchange.getRequestHeaders().getFirst("authorization"),
+                    new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+            Answer answer = Objects.requireNonNullElse(answers.poll(), new Answer(418, "one request too many"));
+            byte[] body = answer.body().getBytes(UTF_8);
+            exchange.getResponseHeaders().set("location", "/elsewhere");
+            exchange.getResponseHeaders().set("connection", "close");
+            exchange.sendResponseHeaders(answer.status(), body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

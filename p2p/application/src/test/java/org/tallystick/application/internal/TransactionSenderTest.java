@@ -1,0 +1,80 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Clock;
+import org.tallystick.contract.Call;
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.application.DossierContract;
+import java.io.IOException;
+import org.tallystick.model.Hash;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.model.LedgerException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TransactionSenderTest {
+    private static final String NEXT = "{'sequence':'0','validUntil':'2030-01-01T00:00:00Z','resourceLimit':'9'}";
+    private static final String SUCCEEDED = "{'status':'SUCCEEDED','receipt':{'result':'done'}}";
+    private static final String FAULT = "{'reason':'INTERNAL','detail':''}";
+    private static final ContractCodec CODEC = new DossierContract().codec();
+    private static final Call<?> CALL = new DossierContract.Discard(
+            new DossierContract.VersionId(new DossierContract.DossierId("town", Hash.ZERO), 1));
+
+    private ScriptedGateway gateway;
+    private TransactionSender sender;
+
+    @BeforeEach
+    void start() throws IOException {
+        gateway = new ScriptedGateway();
+        sender = new TransactionSender(gateway.sender(Clock.systemUTC()), Hash.ZERO, ScriptedGateway.KEY);
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+    }
+
+    /** Makes a call that succeeds, and returns the lane that it has used. */
+    private String nextLane() {
+        gateway.received.clear();
+        gateway.then(200, NEXT).then(200, SUCCEEDED);
+        assertThat(sender.send(CODEC, CALL)).contains("done");
+        return gateway.received.get(0).path().replaceFirst(".*/lanes/", "");
+    }
+
+    @Test
+    void aPendingTransactionIsSentAgainAsItWasSigned() {
+        gateway.then(200, NEXT).then(202, "{}").then(200, SUCCEEDED);
+        sender.send(CODEC, CALL);
+
+        assertThat(gateway.received.get(2)).isEqualTo(gateway.received.get(1));
+        assertThat(nextLane()).isEqualTo("0");
+    }
+
+    @Test
+    void aRevertAndARejectionHaveTheirReasonsAndFreeTheLane() {
+        gateway.then(200, NEXT).then(200, "{'status':'REVERTED','receipt':{'revert':{'name':'NoDraft'}}}");
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessage("NoDraft");
+        gateway.then(200, NEXT).then(422, "{'reason':'EXPIRED','detail':''}");
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessage("EXPIRED");
+
+        assertThat(nextLane()).isEqualTo("0");
+    }
+
+    @Test
+    void aLaneWhoseTransactionHasAnUnknownFateIsLeft() {
+        gateway.then(200, NEXT).then(500, FAULT);
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerException.class);
+
+        assertThat(nextLane()).isEqualTo("1");
+    }
+
+    @Test
+    void aFaultBeforeAnythingIsSentCostsNoLane() {
+        gateway.then(500, FAULT);
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerException.class);
+
+        assertThat(nextLane()).isEqualTo("0");
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.application.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.UnreadableFileException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import org.tallystick.application.UnreadableFileException.Problem;
+
+class WorkbookSurveyTest {
+    private static final String SHEET = "xl/worksheets/first.xml";
+    private static final String HALF_TOO_LONG = "9".repeat(20_000);
+
+    private final WorkbookSurvey survey = new WorkbookSurvey();
+
+    private static void assertTooLarge(String sheet) {
+        assertRefused(file -> new WorkbookSurvey().check(SHEET, file), sheet.getBytes(UTF_8), Problem.TOO_LARGE);
+    }
+
+    @Test
+    void eachValueHasABoundOfItsOwn() throws UnreadableFileException {
+        String value = "<v>" + HALF_TOO_LONG + "</v>";
+        survey.check(SHEET, ("<row>" + value + value + "<t>" + HALF_TOO_LONG + "</t></row>").getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<v/>", "<v>1</v>", "<b/>", "<!-- -->", "<![CDATA[1]]>"})
+    void nothingInsideAValueHidesItsLength(String inside) {
+        assertTooLarge("<c><v>" + HALF_TOO_LONG + inside + HALF_TOO_LONG + "</v></c>");
+    }
+
+    @Test
+    void noPrefixHidesACellFarOutsideTheSheet() {
+        assertTooLarge("<c r='AAAA1'/>");
+        assertTooLarge("<x:c xmlns:x='urn:x' x:r='AAAA1'/>");
+    }
+
+    @Test
+    void mergedCellsAreFoundByTheIdOfTheirSheet() throws UnreadableFileException {
+        String merged = "<s><mergeCell ref='A2:B4'/><mergeCell ref='C1:C99999999999'/><mergeCell/></s>";
+        String relations = "<r><Relationship Id='near' Target='worksheets/first.xml'/>"
+                + "<Relationship Id='full' Target='/" + SHEET + "'/></r>";
+        survey.check(SHEET, merged.getBytes(UTF_8));
+        survey.check("xl/_rels/workbook.xml.rels", relations.getBytes(UTF_8));
+
+        assertThat(survey.lastRowsOfMergedCells("near")).isEqualTo(Map.of("A2", 4));
+        assertThat(survey.lastRowsOfMergedCells("full")).isEqualTo(Map.of("A2", 4));
+        assertThat(survey.lastRowsOfMergedCells("unknown")).isEmpty();
+    }
+}
