@@ -1,0 +1,48 @@
+package org.tallystick.signers.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.signers.DeviceException;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SecretFileTest {
+    @TempDir
+    Path directory;
+
+    private String firstLineOf(String content) throws IOException {
+        return new String(SecretFile.firstLine(Files.writeString(directory.resolve("pin"), content), "pin-source"), UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "\r\n", "\nmore"})
+    void theSecretIsTheFirstLineWithItsSpaces(String end) throws IOException {
+        assertThat(firstLineOf(" 12 34" + end)).isEqualTo(" 12 34");
+    }
+
+    @Test
+    void anEmptyOrCutSecretIsNeverTriedOnADevice() throws IOException {
+        assertThat(firstLineOf("7".repeat(8_191))).hasSize(8_191);
+        for (String content : List.of("", "\n1234", "7".repeat(8_192))) {
+            assertThatThrownBy(() -> firstLineOf(content))
+                    .isInstanceOf(DeviceException.class)
+                    .hasMessageEndingWith("is empty or too long");
+        }
+    }
+
+    @Test
+    void aSecretInPlaceOfTheNameIsNotRepeated() {
+        for (Path noFile : List.of(directory.resolve("9876"), directory)) {
+            assertThatThrownBy(() -> SecretFile.firstLine(noFile, "pin-source"))
+                    .hasMessage("pin-source names no regular file")
+                    .hasNoCause();
+        }
+    }
+}

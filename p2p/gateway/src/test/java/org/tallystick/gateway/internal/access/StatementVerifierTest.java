@@ -1,0 +1,107 @@
+package org.tallystick.gateway.internal.access;
+
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.api.Ledger;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.model.Hash;
+import org.tallystick.gateway.ReaderStatement;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.AccountId;
+import java.net.URI;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.time.Instant;
+import org.tallystick.crypto.Signer;
+import org.tallystick.api.LedgerState;
+import org.tallystick.model.AccountRecord;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.projection.Town;
+import java.lang.reflect.Proxy;
+
+class StatementVerifierTest {
+    private static final Instant NOW = Instant.parse("2027-03-01T12:00:00Z");
+    private static final URI GATEWAY = URI.create("https://town.example");
+    private static final URI OTHER_GATEWAY = URI.create("https://village.example");
+    private static final PrivateKey FIRST = Town.FAMILY;
+    private static final Signer SECOND = PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]);
+    private static final AccountId ACCOUNT = Town.id(FIRST);
+    private static final AccountRecord BOTH_KEYS = new AccountRecord(
+            Stream.of(FIRST, SECOND).map(Signer::publicKey).sorted().toList(), 2, List.of());
+
+    private Instant now = NOW;
+    private Optional<AccountRecord> keys = Optional.empty();
+    private int lookUps;
+
+    private final LedgerState state = stub(LedgerState.class, Map.of("keys", () -> {
+        lookUps++;
+        return CompletableFuture.completedFuture(keys);
+    }));
+    private final StatementVerifier verifier = new StatementVerifier(
+            stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)));
+
+    private static <T> T stub(Class<T> type, Map<String, Supplier<?>> answers) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answers.get(method.getName()).get()));
+    }
+
+    private static ReaderStatement signed(URI gateway, Signer... signers) {
+        return ReaderStatement.sign(Hash.ZERO, gateway, ACCOUNT, NOW.plus(ReaderStatement.MAX_VALIDITY), signers);
+    }
+
+    private void verifyNew(ReaderStatement statement) {
+        verifier.verifyNew(statement, List.of(GATEWAY));
+    }
+
+    private static void assertRefused(String reason, ThrowingCallable check) {
+        assertThatThrownBy(check).isInstanceOfSatisfying(HttpProblem.class, problem -> assertThat(problem.reason()).isEqualTo(reason));
+    }
+
+    @Test
+    void aStatementCountsOnlyInTheTenMinutesBeforeItsEnd() {
+        ReaderStatement statement = signed(GATEWAY, FIRST);
+        verifyNew(statement);
+        now = statement.until().minusMillis(1);
+        verifier.verifyAgain(statement);
+
+        now = statement.until();
+        assertRefused("EXPIRED", () -> verifier.verifyAgain(statement));
+        now = NOW.minusMillis(1);
+        assertRefused("VALID_TOO_LONG", () -> verifyNew(statement));
+    }
+
+    @Test
+    void aStatementForAnotherGatewayIsRefusedBeforeTheStateIsRead() {
+        ReaderStatement statement = signed(OTHER_GATEWAY, FIRST);
+        assertRefused("BAD_SIGNATURE", () -> verifyNew(statement));
+        assertThat(lookUps).isZero();
+
+        verifier.verifyNew(statement, List.of(GATEWAY, OTHER_GATEWAY));
+    }
+
+    @Test
+    void onlyEnoughOfThePresentKeysCount() {
+        assertRefused("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, SECOND)));
+
+        keys = Optional.of(BOTH_KEYS);
+        verifyNew(signed(GATEWAY, FIRST, SECOND));
+        assertRefused("WRONG_SIGNERS", () -> verifier.verifyAgain(signed(GATEWAY, FIRST)));
+        assertRefused("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, FIRST, FIRST)));
+    }
+
+    @Test
+    void aGoodFirstSignatureDoesNotCarryAWrongSecondOne() {
+        keys = Optional.of(BOTH_KEYS);
+        ReaderStatement good = signed(GATEWAY, FIRST);
+        List<TransactionSignature> mixed =
+                List.of(good.signatures().get(0), signed(OTHER_GATEWAY, SECOND).signatures().get(0));
+
+        assertRefused("BAD_SIGNATURE", () -> verifyNew(new ReaderStatement(ACCOUNT, good.until(), mixed)));
+    }
+}
