@@ -66,7 +66,8 @@ public final class AttachmentService implements LedgerAttachments {
         AttachmentCopier copier = new AttachmentCopier(parts);
         ConsentWaiter consent =
                 new ConsentWaiter(parts.register(), setup.options().holdsFor(), finalBlocks);
-        CustodyCollector collector = new CustodyCollector(link.chainId(), parts.peers()::offer, setup.nodeKey(), verifier);
+        CustodyCollector collector =
+                new CustodyCollector(link.chainId(), parts.peers()::offer, setup.nodeKey(), verifier);
         OfferAcceptor acceptor = new OfferAcceptor(parts, setup.nodeKey(), consent, copier, unnamed);
         this.depositor = new Depositor(parts, consent, collector, unnamed);
         this.server = new AttachmentServer(parts, channel, verifier, collector, acceptor);

@@ -31,7 +31,12 @@ final class LapsedDepositSweeper {
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
 
-    LapsedDepositSweeper(AttachmentLink link, HolderRuntime runtime, RegisterClient register, SealedFiles files, UnnamedDeposits unnamed) {
+    LapsedDepositSweeper(
+            AttachmentLink link,
+            HolderRuntime runtime,
+            RegisterClient register,
+            SealedFiles files,
+            UnnamedDeposits unnamed) {
         this.link = link;
         this.runtime = runtime;
         this.register = register;

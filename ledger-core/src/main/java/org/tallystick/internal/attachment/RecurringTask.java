@@ -1,14 +1,14 @@
 package org.tallystick.internal.attachment;
 
-import org.tallystick.api.SubmitResult;
-import org.tallystick.api.Rejection;
-import org.tallystick.api.SubmitException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 

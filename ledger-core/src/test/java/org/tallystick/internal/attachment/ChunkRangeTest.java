@@ -1,22 +1,24 @@
 package org.tallystick.internal.attachment;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Optional;
+
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Arrays;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.crypto.Sha256;
 
 class ChunkRangeTest {
     private final byte[] content = AesGcm.random(Chunk.SIZE + 100);
     private final ChunkSource source = index -> {
         int from = Math.min(index * Chunk.SIZE, content.length);
-        return new Chunk(content.length, Arrays.copyOfRange(content, from, Math.min(from + Chunk.SIZE, content.length)));
+        return new Chunk(
+                content.length, Arrays.copyOfRange(content, from, Math.min(from + Chunk.SIZE, content.length)));
     };
 
     private byte[] read(int from, int size, Hash expected) throws IOException {

@@ -1,40 +1,42 @@
 package org.tallystick.internal.attachment;
 
-import java.util.HashMap;
-import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.model.Bytes;
-import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
-import org.tallystick.testkit.MockSigner;
-import java.io.IOException;
-import java.util.Optional;
-import org.tallystick.contract.Deposit;
-import org.tallystick.model.Hash;
-import org.junit.jupiter.api.Test;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.NodeId;
-import org.tallystick.api.LedgerBusyException;
-import java.util.Map;
-import org.tallystick.crypto.Signer;
-import org.tallystick.model.PublicKey;
-import java.util.List;
-import org.tallystick.contract.Deposit.DepositTerms;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.model.TransactionSignature;
+import static org.tallystick.internal.attachment.ScriptedLink.ARCHIVE;
+import static org.tallystick.internal.attachment.ScriptedLink.BENEFITS;
+import static org.tallystick.internal.attachment.ScriptedLink.NOW;
 import static org.tallystick.internal.attachment.ScriptedLink.OTHER_HOLDER;
 import static org.tallystick.internal.attachment.ScriptedLink.SELF;
-import static org.tallystick.internal.attachment.ScriptedLink.BENEFITS;
-import static org.tallystick.internal.attachment.ScriptedLink.ARCHIVE;
 import static org.tallystick.internal.attachment.ScriptedLink.TOWN;
-import static org.tallystick.internal.attachment.ScriptedLink.NOW;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.MockSigner;
 
 class CustodyCollectorTest {
     private static final Signer THIRD_HOLDER = MockSigner.numbered(3);
     private static final Custodian PROVINCE = new Custodian(THIRD_HOLDER.publicKey(), "province", Optional.empty());
-    private static final ClassRules RULES = new ClassRules(1, 0, List.of(TOWN, ARCHIVE, PROVINCE), List.of(), List.of());
+    private static final ClassRules RULES =
+            new ClassRules(1, 0, List.of(TOWN, ARCHIVE, PROVINCE), List.of(), List.of());
     private static final AccountId PARENT = new AccountId(Hash.ZERO);
-    private static final Deposit DEPOSIT =
-            new Deposit(new DepositTerms("Bill", BENEFITS, PARENT, PARENT, Optional.empty(), NOW), Hash.ZERO, List.of());
+    private static final Deposit DEPOSIT = new Deposit(
+            new DepositTerms("Bill", BENEFITS, PARENT, PARENT, Optional.empty(), NOW), Hash.ZERO, List.of());
     private static final byte[] MESSAGE = DEPOSIT.message(Hash.ZERO).toArray();
 
     private final Map<PublicKey, CompletableFuture<Bytes>> offers = new HashMap<>();
@@ -74,7 +76,8 @@ class CustodyCollectorTest {
 
     @Test
     void theResponsibleOrganisationMustBeAmongTheSigners() {
-        CompletableFuture<List<TransactionSignature>> custody = collectorAt(OTHER_HOLDER).collect(DEPOSIT, RULES);
+        CompletableFuture<List<TransactionSignature>> custody =
+                collectorAt(OTHER_HOLDER).collect(DEPOSIT, RULES);
         sign(THIRD_HOLDER);
         assertThat(custody).isNotDone();
 
@@ -84,7 +87,8 @@ class CustodyCollectorTest {
 
     @Test
     void aWrongSignatureCountsAsARefusalAndEachRefusalIsNamed() {
-        CompletableFuture<List<TransactionSignature>> custody = collectorAt(SELF).collect(DEPOSIT, RULES);
+        CompletableFuture<List<TransactionSignature>> custody =
+                collectorAt(SELF).collect(DEPOSIT, RULES);
         offers.get(ARCHIVE.node()).complete(THIRD_HOLDER.sign(MESSAGE));
         offers.get(PROVINCE.node()).completeExceptionally(new IOException("its volume is full"));
 

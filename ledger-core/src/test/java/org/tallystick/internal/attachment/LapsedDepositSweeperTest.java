@@ -1,21 +1,22 @@
 package org.tallystick.internal.attachment;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Optional;
-import java.io.IOException;
-import org.tallystick.model.Hash;
-import org.junit.jupiter.api.Test;
-import org.tallystick.model.AccountId;
-import org.tallystick.testkit.store.InMemoryAttachments;
-import java.time.Instant;
-import org.tallystick.contract.attachments.AttachmentRecords.Registration;
-import java.util.List;
-import org.tallystick.contract.Deposit.DepositTerms;
-import org.tallystick.contract.attachments.AttachmentsContract;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.internal.attachment.ScriptedLink.NOW;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 class LapsedDepositSweeperTest {
     private static final Instant MUCH_LATER = NOW.plus(Duration.ofDays(1));
@@ -31,7 +32,11 @@ class LapsedDepositSweeperTest {
     void depositWhatACallCanNameUntilNow() throws IOException {
         InMemoryAttachments disk = new InMemoryAttachments();
         files = new SealedFiles(disk, disk, disk.open());
-        deposit = files.put("town", NOW, () -> {}, out -> AttachmentContent.write(Hash.ZERO, List.of(), SaltSource.SECURE, out))
+        deposit = files.put(
+                        "town",
+                        NOW,
+                        () -> {},
+                        out -> AttachmentContent.write(Hash.ZERO, List.of(), SaltSource.SECURE, out))
                 .commitment();
         unnamed = new UnnamedDeposits(files);
         RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, time.runtime());
@@ -79,7 +84,8 @@ class LapsedDepositSweeperTest {
         DepositTerms terms = new DepositTerms("Bill", ScriptedLink.BENEFITS, parent, parent, Optional.empty(), NOW);
         link.entries.put(
                 deposit,
-                new Registration(deposit, terms, NOW, MUCH_LATER, List.of(), Optional.empty(), Optional.empty(), List.of()));
+                new Registration(
+                        deposit, terms, NOW, MUCH_LATER, List.of(), Optional.empty(), Optional.empty(), List.of()));
         sweep(MUCH_LATER, MUCH_LATER);
 
         assertThat(files.find(deposit)).isPresent();

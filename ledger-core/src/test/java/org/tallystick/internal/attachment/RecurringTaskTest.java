@@ -1,9 +1,5 @@
 package org.tallystick.internal.attachment;
 
-import org.tallystick.api.SubmitResult;
-import org.tallystick.api.Rejection;
-import org.tallystick.api.SubmitException;
-import org.tallystick.model.Hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,8 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.model.Hash;
 
 class RecurringTaskTest {
 

@@ -1,13 +1,12 @@
 package org.tallystick.internal.attachment;
 
-import java.util.HashMap;
-import java.util.Map;
-import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +27,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;

@@ -1,20 +1,21 @@
 package org.tallystick.internal.schema;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import org.tallystick.schema.FieldType;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
-import org.tallystick.schema.RecordType;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.schema.ContractSchema;
-import static org.tallystick.internal.schema.SchemaDraft.schema;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.tallystick.internal.schema.SchemaDraft.choice;
+import static org.tallystick.internal.schema.SchemaDraft.field;
 import static org.tallystick.internal.schema.SchemaDraft.oneOf;
 import static org.tallystick.internal.schema.SchemaDraft.record;
-import static org.tallystick.internal.schema.SchemaDraft.field;
-import static org.tallystick.internal.schema.SchemaDraft.choice;
+import static org.tallystick.internal.schema.SchemaDraft.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
 
 class SchemaUnionTest {
     private static final FieldType SMALL = choice("Size", "SMALL");
@@ -32,7 +33,8 @@ class SchemaUnionTest {
     void aDroppedEventStaysAndHasTheGrownEnumInEachPlace() {
         RecordType ordered = record("Ordered", field("size", GROWN));
         ContractSchema union = SchemaUnion.of(
-                List.of(schema().event(sold(SMALL)).version(1)), schema().event(ordered).version(2));
+                List.of(schema().event(sold(SMALL)).version(1)),
+                schema().event(ordered).version(2));
 
         assertThat(union.events()).containsExactly(ordered, sold(GROWN));
         assertThat(union.version()).isEqualTo(2);
@@ -44,7 +46,8 @@ class SchemaUnionTest {
                 .label("en", "Paid", "Old")
                 .label("nl", "Paid", "Oud")
                 .version(1);
-        ContractSchema second = schema().event(record("Paid")).label("en", "Paid", "New").version(2);
+        ContractSchema second =
+                schema().event(record("Paid")).label("en", "Paid", "New").version(2);
 
         assertThat(SchemaUnion.of(List.of(first), second).labels())
                 .isEqualTo(Map.of("en", Map.of("Paid", "New"), "nl", Map.of("Paid", "Oud")));
@@ -55,7 +58,8 @@ class SchemaUnionTest {
         List<ContractSchema> versions = new ArrayList<>();
         for (int level = 1; level <= 10; level++) {
             RecordType next = record("Level" + (level + 1), field("end", FieldType.Basic.INT));
-            RecordType.Field[] fields = Stream.of("a", "b", "c", "d").map(name -> field(name, next)).toArray(RecordType.Field[]::new);
+            RecordType.Field[] fields =
+                    Stream.of("a", "b", "c", "d").map(name -> field(name, next)).toArray(RecordType.Field[]::new);
             versions.add(schema().event(record("Level" + level, fields)).version(level));
         }
 

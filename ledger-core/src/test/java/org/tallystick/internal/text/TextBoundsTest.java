@@ -1,6 +1,7 @@
 package org.tallystick.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

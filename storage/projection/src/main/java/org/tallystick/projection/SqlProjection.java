@@ -1,9 +1,5 @@
 package org.tallystick.projection;
 
-import java.util.concurrent.Callable;
-import org.tallystick.api.Projection.RowPage;
-import org.tallystick.api.Projection.Selection;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -30,6 +28,8 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
+import org.tallystick.api.Projection.RowPage;
+import org.tallystick.api.Projection.Selection;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;

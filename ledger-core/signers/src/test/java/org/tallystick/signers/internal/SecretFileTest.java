@@ -1,24 +1,26 @@
 package org.tallystick.signers.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.signers.DeviceException;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.signers.DeviceException;
 
 class SecretFileTest {
     @TempDir
     Path directory;
 
     private String firstLineOf(String content) throws IOException {
-        return new String(SecretFile.firstLine(Files.writeString(directory.resolve("pin"), content), "pin-source"), UTF_8);
+        return new String(
+                SecretFile.firstLine(Files.writeString(directory.resolve("pin"), content), "pin-source"), UTF_8);
     }
 
     @ParameterizedTest

@@ -1,12 +1,13 @@
 package org.tallystick.signers.internal;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.List;
-import org.tallystick.model.Bytes;
-import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.model.Bytes;
 
 class UriAttributesTest {
     private static UriAttributes parse(String text) {

@@ -1,13 +1,14 @@
 package org.tallystick.internal.code.check;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.objectweb.asm.Opcodes;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.objectweb.asm.Label;
+import org.objectweb.asm.Opcodes;
 import org.tallystick.internal.code.check.Operand.Origin;
 
 class OperandStackTest {
@@ -49,7 +50,8 @@ class OperandStackTest {
         "4, 1, LCMP DCMPL DCMPG",
         "4, 2, LADD DADD LSUB DSUB LMUL DMUL LDIV DDIV LREM DREM LAND LOR LXOR"
     })
-    void anInstructionTakesAndLeavesAsManySlotsAsInTheJvm(int taken, int left, String names) throws ReflectiveOperationException {
+    void anInstructionTakesAndLeavesAsManySlotsAsInTheJvm(int taken, int left, String names)
+            throws ReflectiveOperationException {
         for (String name : names.split(" ", -1)) {
             stack.visitTypeInsn(Opcodes.NEW, name);
             for (int slot = 0; slot < taken; slot++) {

@@ -1,12 +1,13 @@
 package org.tallystick.application.bank;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.application.bank.Reconciliation.Ordered;
 import org.tallystick.application.bank.BankStatement.Detail;
+import org.tallystick.application.bank.Reconciliation.Ordered;
 
 class TransferIndexTest {
     private static final Ordered BAKER = Ordered.open("PAY-0001", "FILE-001", "NL01", 1_000);
@@ -49,7 +50,8 @@ class TransferIndexTest {
         assertThat(index.resembles(stranger, Optional.of(-250L), false)).isTrue();
         assertThat(index.resembles(stranger, Optional.of(-1_250L), false)).isTrue();
         assertThat(index.resembles(stranger, Optional.of(5L), true)).isTrue();
-        assertThat(index.resembles(detail("NL03", ""), Optional.of(-70L), false)).isTrue();
+        assertThat(index.resembles(detail("NL03", ""), Optional.of(-70L), false))
+                .isTrue();
 
         assertThat(index.resembles(stranger, Optional.of(-70L), false)).isFalse();
         assertThat(index.resembles(stranger, Optional.of(250L), false)).isFalse();

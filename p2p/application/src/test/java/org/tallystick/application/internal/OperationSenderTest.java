@@ -1,21 +1,22 @@
 package org.tallystick.application.internal;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Clock;
-import org.junit.jupiter.api.BeforeEach;
-import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
 import java.io.IOException;
-import java.time.InstantSource;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Map;
+import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.tallystick.application.internal.ScriptedGateway.Received;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 class OperationSenderTest {
     private ScriptedGateway gateway;
@@ -53,7 +54,9 @@ class OperationSenderTest {
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
                         refusal -> assertThat(refusal.values()).isEqualTo(Map.of("triesLeft", 2L)));
-        assertThatIllegalArgumentException().isThrownBy(() -> sender.post("Pay", "{}")).withMessage("Pay.to is missing");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> sender.post("Pay", "{}"))
+                .withMessage("Pay.to is missing");
         assertThatThrownBy(() -> sender.post("Pay", "{}")).hasMessage("status 500, INTERNAL: see the log");
     }
 
@@ -76,7 +79,8 @@ class OperationSenderTest {
             timed.get("/v1/me");
         }
 
-        List<String> tokens = gateway.received.stream().map(Received::authorization).toList();
+        List<String> tokens =
+                gateway.received.stream().map(Received::authorization).toList();
         assertThat(tokens.get(1)).isEqualTo(tokens.get(0)).isNotEqualTo(tokens.get(2));
     }
 }

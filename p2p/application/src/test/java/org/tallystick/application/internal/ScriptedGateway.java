@@ -1,24 +1,25 @@
 package org.tallystick.application.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.time.Clock;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import org.tallystick.testkit.MockSigner;
-import java.io.IOException;
-import java.util.Queue;
-import org.tallystick.model.Hash;
-import org.tallystick.gateway.ReaderStatement;
-import java.net.InetAddress;
-import org.tallystick.model.AccountId;
-import java.net.URI;
-import java.net.InetSocketAddress;
-import org.tallystick.crypto.Signer;
-import java.util.Objects;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.tallystick.codec.AccountCodec;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.MockSigner;
 
 /** A gateway on loopback that gives prepared answers in their order. */
 final class ScriptedGateway implements AutoCloseable {
@@ -47,7 +48,8 @@ final class ScriptedGateway implements AutoCloseable {
     OperationSender sender(Clock clock) {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
         AccountId account = AccountCodec.idOf(KEY.publicKey());
-        return new OperationSender(address, clock, until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY));
+        return new OperationSender(
+                address, clock, until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY));
     }
 
     private void handle(HttpExchange exchange) throws IOException {

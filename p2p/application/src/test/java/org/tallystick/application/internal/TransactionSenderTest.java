@@ -1,17 +1,18 @@
 package org.tallystick.application.internal;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Clock;
-import org.tallystick.contract.Call;
-import org.junit.jupiter.api.BeforeEach;
-import org.tallystick.application.DossierContract;
-import java.io.IOException;
-import org.tallystick.model.Hash;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.tallystick.contract.ContractCodec;
-import org.tallystick.model.LedgerException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Clock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 
 class TransactionSenderTest {
     private static final String NEXT = "{'sequence':'0','validUntil':'2030-01-01T00:00:00Z','resourceLimit':'9'}";

@@ -1,15 +1,16 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.codec.MalformedException;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.tallystick.model.Bytes;
+
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class TypedJsonReaderTest {
     private static final TypedJsonReader STRICT = new TypedJsonReader(true);

@@ -1,18 +1,21 @@
 package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.tallystick.application.UnreadableFileException;
-import org.junit.jupiter.api.Test;
-import org.tallystick.application.lists.ListSheet;
+
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
+import org.tallystick.application.lists.ListSheet;
 
 class CsvReaderTest {
     private static List<List<String>> cellsOf(byte[] file) throws UnreadableFileException {
-        return ListReader.read(file).get(0).lines().stream().map(ListSheet.Line::cells).toList();
+        return ListReader.read(file).get(0).lines().stream()
+                .map(ListSheet.Line::cells)
+                .toList();
     }
 
     private static List<List<String>> cellsOf(String text) throws UnreadableFileException {

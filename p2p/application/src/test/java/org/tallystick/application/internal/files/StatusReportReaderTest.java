@@ -1,12 +1,13 @@
 package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.tallystick.application.UnreadableFileException;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
-import org.tallystick.application.bank.PaymentFile.Rejected;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
+import org.tallystick.application.bank.PaymentFile.Rejected;
 
 class StatusReportReaderTest {
     private static byte[] report(String groupStatus, String batch) {
@@ -35,7 +36,8 @@ class StatusReportReaderTest {
     void aRejectedGroupOrBatchStandsForTheWholeFile() throws UnreadableFileException {
         Rejected whole = new Rejected("FILE", "", "");
         assertThat(StatusReportReader.read(report("<GrpSts>RJCT</GrpSts>", ""))).containsExactly(whole);
-        assertThat(StatusReportReader.read(report("", "<PmtInfSts>RJCT</PmtInfSts>"))).containsExactly(whole);
+        assertThat(StatusReportReader.read(report("", "<PmtInfSts>RJCT</PmtInfSts>")))
+                .containsExactly(whole);
     }
 
     @Test

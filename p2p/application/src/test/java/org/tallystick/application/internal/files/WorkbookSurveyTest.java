@@ -1,13 +1,14 @@
 package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.application.UnreadableFileException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
 class WorkbookSurveyTest {

@@ -1,15 +1,16 @@
 package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.tallystick.application.UnreadableFileException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
 class XmlElementTest {

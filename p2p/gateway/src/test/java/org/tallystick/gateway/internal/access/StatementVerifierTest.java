@@ -1,29 +1,30 @@
 package org.tallystick.gateway.internal.access;
 
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.api.Ledger;
-import java.util.Optional;
-import java.util.function.Supplier;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.tallystick.model.Hash;
-import org.tallystick.gateway.ReaderStatement;
-import org.junit.jupiter.api.Test;
-import org.tallystick.model.AccountId;
-import java.net.URI;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.time.Instant;
-import org.tallystick.crypto.Signer;
-import org.tallystick.api.LedgerState;
-import org.tallystick.model.AccountRecord;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.projection.Town;
-import java.lang.reflect.Proxy;
 
 class StatementVerifierTest {
     private static final Instant NOW = Instant.parse("2027-03-01T12:00:00Z");
@@ -48,7 +49,9 @@ class StatementVerifierTest {
 
     private static <T> T stub(Class<T> type, Map<String, Supplier<?>> answers) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answers.get(method.getName()).get()));
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> answers.get(method.getName()).get()));
     }
 
     private static ReaderStatement signed(URI gateway, Signer... signers) {
@@ -60,7 +63,10 @@ class StatementVerifierTest {
     }
 
     private static void assertRefused(String reason, ThrowingCallable check) {
-        assertThatThrownBy(check).isInstanceOfSatisfying(HttpProblem.class, problem -> assertThat(problem.reason()).isEqualTo(reason));
+        assertThatThrownBy(check)
+                .isInstanceOfSatisfying(
+                        HttpProblem.class,
+                        problem -> assertThat(problem.reason()).isEqualTo(reason));
     }
 
     @Test
@@ -99,8 +105,9 @@ class StatementVerifierTest {
     void aGoodFirstSignatureDoesNotCarryAWrongSecondOne() {
         keys = Optional.of(BOTH_KEYS);
         ReaderStatement good = signed(GATEWAY, FIRST);
-        List<TransactionSignature> mixed =
-                List.of(good.signatures().get(0), signed(OTHER_GATEWAY, SECOND).signatures().get(0));
+        List<TransactionSignature> mixed = List.of(
+                good.signatures().get(0),
+                signed(OTHER_GATEWAY, SECOND).signatures().get(0));
 
         assertRefused("BAD_SIGNATURE", () -> verifyNew(new ReaderStatement(ACCOUNT, good.until(), mixed)));
     }

@@ -1,14 +1,15 @@
 package org.tallystick.gateway.internal.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import org.tallystick.gateway.internal.reply.HttpProblem;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.netty.buffer.ByteBuf;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.gateway.internal.reply.HttpProblem;
 
 class InboundGateTest {
     private static final int MAX_BODY_BYTES = 64 << 10;

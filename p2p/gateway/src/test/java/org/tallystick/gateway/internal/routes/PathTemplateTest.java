@@ -1,10 +1,11 @@
 package org.tallystick.gateway.internal.routes;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
+
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PathTemplateTest {
     private static final PathTemplate ROWS = new PathTemplate("/v1/{contract}/rows/{name}");
@@ -13,7 +14,8 @@ class PathTemplateTest {
     @ValueSource(strings = {"/v1/token/rows/Paid", "/v1/token/rows/Paid/"})
     void aPathGivesItsParameters(String path) {
         assertThat(ROWS.matches(PathTemplate.segmentsOf(path))).isTrue();
-        assertThat(ROWS.parametersIn(PathTemplate.segmentsOf(path))).isEqualTo(Map.of("contract", "token", "name", "Paid"));
+        assertThat(ROWS.parametersIn(PathTemplate.segmentsOf(path)))
+                .isEqualTo(Map.of("contract", "token", "name", "Paid"));
     }
 
     @ParameterizedTest
@@ -26,6 +28,7 @@ class PathTemplateTest {
     void aFixedValueIsNoParameterAnyMore() {
         PathTemplate ofToken = ROWS.with("contract", "token");
         assertThat(ofToken.parameterNames()).containsExactly("name");
-        assertThat(ofToken.matches(PathTemplate.segmentsOf("/v1/other/rows/Paid"))).isFalse();
+        assertThat(ofToken.matches(PathTemplate.segmentsOf("/v1/other/rows/Paid")))
+                .isFalse();
     }
 }
