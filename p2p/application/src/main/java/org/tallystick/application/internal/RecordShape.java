@@ -1,12 +1,13 @@
 package org.tallystick.application.internal;
 
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.MaxBytes;
@@ -27,17 +28,37 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
         }
     };
 
+    /**
+     * The limits on a type.
+     *
+     * @param arguments those on its type arguments, as in {@code Optional<@MaxBytes(48) String>}; empty if they have none
+     */
+    record Limits(int maxBytes, int maxItems, List<Limits> arguments) {
+        static final int UNLIMITED = Integer.MAX_VALUE;
+        private static final Limits NONE = new Limits(UNLIMITED, UNLIMITED, List.of());
+
+        private static Limits of(AnnotatedType type) {
+            MaxBytes maxBytes = type.getAnnotation(MaxBytes.class);
+            MaxItems maxItems = type.getAnnotation(MaxItems.class);
+            List<Limits> arguments = type instanceof AnnotatedParameterizedType generic
+                    ? Stream.of(generic.getAnnotatedActualTypeArguments())
+                            .map(Limits::of)
+                            .toList()
+                    : List.of();
+            return new Limits(
+                    maxBytes == null ? UNLIMITED : maxBytes.value(),
+                    maxItems == null ? UNLIMITED : maxItems.value(),
+                    arguments.stream().allMatch(NONE::equals) ? List.of() : arguments);
+        }
+    }
+
     /** A field, with the limits that it declares. */
-    record Member(String name, Type type, Method accessor, Optional<MaxBytes> maxBytes, Optional<MaxItems> maxItems) {
+    record Member(String name, Type type, Method accessor, Limits limits) {
         private static Member of(RecordComponent component) {
             Method accessor = component.getAccessor();
             accessor.setAccessible(true);
             return new Member(
-                    component.getName(),
-                    component.getGenericType(),
-                    accessor,
-                    Optional.ofNullable(component.getAnnotatedType().getAnnotation(MaxBytes.class)),
-                    Optional.ofNullable(component.getAnnotatedType().getAnnotation(MaxItems.class)));
+                    component.getName(), component.getGenericType(), accessor, Limits.of(component.getAnnotatedType()));
         }
 
         Object valueIn(Record record) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.application.internal.RecordShape.Limits;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
@@ -28,8 +29,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.MaxBytes;
-import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.FieldType.Basic;
@@ -186,21 +185,37 @@ record TypedJsonReader(boolean isStrict) {
             String at = path + "." + member.name();
             fields[i] = value(new Declared(member.type(), variables), members.get(member.name()), at);
             if (isStrict) {
-                requireWithinLimit(member, fields[i], at);
+                requireWithin(member.limits(), fields[i], at);
             }
         }
         return construct(type, fields, path);
     }
 
-    private static void requireWithinLimit(RecordShape.Member member, Object field, String path)
+    private static void requireWithin(Limits limits, Object value, String path) throws MalformedException {
+        Object content =
+                value instanceof String text && limits.maxBytes() < Limits.UNLIMITED ? Bytes.utf8(text) : value;
+        if (content instanceof Bytes bytes && bytes.size() > limits.maxBytes()) {
+            throw new MalformedException(path + " has at most " + limits.maxBytes() + " bytes");
+        } else if (value instanceof List<?> items && items.size() > limits.maxItems()) {
+            throw new MalformedException(path + " has at most " + limits.maxItems() + " items");
+        } else if (!limits.arguments().isEmpty()) {
+            requireContentWithin(limits.arguments(), value, path);
+        }
+    }
+
+    private static void requireContentWithin(List<Limits> arguments, Object container, String path)
             throws MalformedException {
-        int maxBytes = member.maxBytes().map(MaxBytes::value).orElse(Integer.MAX_VALUE);
-        int maxItems = member.maxItems().map(MaxItems::value).orElse(Integer.MAX_VALUE);
-        Object content = field instanceof String text && member.maxBytes().isPresent() ? Bytes.utf8(text) : field;
-        if (content instanceof Bytes bytes && bytes.size() > maxBytes) {
-            throw new MalformedException(path + " has at most " + maxBytes + " bytes");
-        } else if (field instanceof List<?> items && items.size() > maxItems) {
-            throw new MalformedException(path + " has at most " + maxItems + " items");
+        if (container instanceof Optional<?> maybe && maybe.isPresent()) {
+            requireWithin(arguments.get(0), maybe.get(), path);
+        } else if (container instanceof List<?> items) {
+            for (Object item : items) {
+                requireWithin(arguments.get(0), item, path + "[]");
+            }
+        } else if (container instanceof Map<?, ?> members) {
+            for (Map.Entry<?, ?> member : members.entrySet()) {
+                requireWithin(arguments.get(0), member.getKey(), path + "{}");
+                requireWithin(arguments.get(1), member.getValue(), path + "{}");
+            }
         }
     }
 

@@ -32,7 +32,7 @@ final class WorkbookSurvey extends DefaultHandler {
     private Optional<String> textResult = Optional.empty();
 
     private int valueLength;
-    private boolean isValue;
+    private int openValues; // the library reads a value inside a value as part of it
     private boolean hasStyles;
 
     void check(String name, byte[] content) throws UnreadableFileException {
@@ -56,9 +56,9 @@ final class WorkbookSurvey extends DefaultHandler {
 
     @Override
     public void startElement(String uri, String name, String qualified, Attributes attributes) throws SAXException {
-        if (name.equals("v") && !isValue) {
-            isValue = true;
-            valueLength = 0;
+        if (name.equals("v")) {
+            valueLength = openValues == 0 ? 0 : valueLength;
+            openValues++;
         }
         hasStyles |= name.equals("styleSheet");
         if (name.equals("c")) {
@@ -90,12 +90,14 @@ final class WorkbookSurvey extends DefaultHandler {
                     .computeIfAbsent(part, key -> new HashSet<>())
                     .add(address));
         }
-        isValue &= !name.equals("v");
+        if (name.equals("v")) {
+            openValues--;
+        }
     }
 
     @Override
     public void characters(char[] characters, int start, int length) throws SAXException {
-        valueLength += isValue ? length : 0;
+        valueLength += openValues > 0 ? length : 0;
         if (valueLength > MAX_VALUE_LENGTH) {
             throw new SAXException("A cell is too long");
         }
