@@ -16,6 +16,7 @@ import {
 } from '../kit/kit.js';
 import { drawLetters, drawRuns } from './runs.js';
 import { t } from './texts.js';
+import './fields.js';
 
 /** @typedef {{parent: string, name: string, seenBy: {name: string}[], used?: string, isBlocked: boolean}} ParentLetter */
 

@@ -73,6 +73,9 @@ function awaited(orders) {
 
 /** @param {Owed[]} lines */
 function closing(lines) {
+  if (lines.length === 0) {
+    return null;
+  }
   const run = () => {
     const chosen = lines.filter((line) => turned.has(keyOf(line)));
     const leftOut = chosen.filter(({ hold }) => !hold).map(({ payee }) => payee);
