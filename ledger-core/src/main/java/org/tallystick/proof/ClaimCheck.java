@@ -12,6 +12,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.proof.LightClient.Unconvincing;
+import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.proof.VerificationResult.Reason;
 
 /** Holds claims against the roots of a header that is known to be a final block's. */

@@ -23,6 +23,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.proof.VerificationResult.Reason;
 import org.tallystick.proof.VerificationResult.Rejected;
 import org.tallystick.proof.VerificationResult.Verified;

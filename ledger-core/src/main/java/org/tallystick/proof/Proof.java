@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * A self-contained proof of facts about a ledger. A {@link LightClient} verifies it from a genesis or checkpoint.
@@ -56,5 +57,19 @@ public record Proof(
      */
     public static Proof read(Bytes file) throws org.tallystick.codec.MalformedException {
         return ProofCodec.decode(file);
+    }
+
+    /**
+     * An older block, shown to lie below an attested one.
+     *
+     * @param header the older block's
+     * @param path RFC 6962 inclusion of its hash in the history root of the attested block, at most
+     *     {@link Claim#MAX_PATH} hashes
+     */
+    public record Ancestor(BlockHeader header, List<Hash> path) {
+        public Ancestor {
+            Objects.requireNonNull(header, "header");
+            path = Claim.checked(path);
+        }
     }
 }

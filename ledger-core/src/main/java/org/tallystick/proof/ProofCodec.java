@@ -15,6 +15,7 @@ import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.Proof.Ancestor;
 
 /** The canonical encoding of a proof file. */
 final class ProofCodec {

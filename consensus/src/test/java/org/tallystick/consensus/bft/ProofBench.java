@@ -30,10 +30,10 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.proof.Ancestor;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
+import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.testkit.Generators;
 
 /**

@@ -36,10 +36,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
-import org.tallystick.proof.Ancestor;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
+import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.spi.storage.ColumnFamily;
 
 /** Makes proofs about the final chain, from one consistent view of the store. For one thread; blocks on the disk. */
