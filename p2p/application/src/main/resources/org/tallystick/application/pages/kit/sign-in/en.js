@@ -56,7 +56,7 @@ export default {
   'device.state.WITHDRAWN': 'Withdrawn',
   'device.own': 'This browser is not confirmed',
   'device.ownHint': 'Show this code to two colleagues. Each opens your name in this list, and types it in.',
-  'device.noColleagues': 'No two colleagues are confirmed yet',
+  'device.noColleagues': 'Are there no two confirmed colleagues?',
   'device.byGovernors': 'A governor proposes this. The others ask you for the code before they vote.',
   'device.confirm': 'Confirm a device',
   'device.code': 'The code on their screen',
