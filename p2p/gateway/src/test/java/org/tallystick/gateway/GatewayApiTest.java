@@ -234,6 +234,12 @@ class GatewayApiTest extends GatewayFixture {
         assertThat(get("/").headers().firstValue("content-security-policy").orElseThrow())
                 .startsWith("default-src 'none'")
                 .doesNotContain("unsafe", "*");
+        assertThat(get("/").headers().allValues("cache-control")).containsExactly("no-store");
+        String tag = get("/page.js").headers().firstValue("etag").orElseThrow();
+        HttpResponse<?> unchanged = send(request("/page.js").header("if-none-match", tag));
+        assertThat(unchanged.statusCode()).isEqualTo(304);
+        assertThat(unchanged.headers().allValues("cache-control")).containsExactly("no-cache");
+        assertThat(unchanged.headers().map()).containsKey("content-security-policy").doesNotContainKey("content-length");
         assertThat(outcome(get("/HttpGateway.class"))).isEqualTo("404 NOT_FOUND");
     }
 

@@ -60,7 +60,7 @@ final class CorsPolicy {
         }
         response.set("access-control-allow-origin", origin);
         response.set("access-control-expose-headers", "retry-after");
-        response.set("vary", "origin");
+        response.add("vary", "origin");
         if (head.method().equals(HttpMethod.OPTIONS)) {
             // Frameworks and tracers add headers of their own, so every well-formed list is allowed.
             String wanted = head.headers().get("access-control-request-headers", "");

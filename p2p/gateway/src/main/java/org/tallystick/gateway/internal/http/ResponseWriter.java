@@ -70,7 +70,9 @@ final class ResponseWriter {
         HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status().code());
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         HttpHeaders headers = response.headers();
-        HttpUtil.setContentLength(response, answer.body().size());
+        if (answer.status() != HttpStatus.NOT_MODIFIED) { // there it would be the length of the client's copy
+            HttpUtil.setContentLength(response, answer.body().size());
+        }
         HttpUtil.setKeepAlive(response, staysOpen);
         if (staysOpen) { // spelled out for HTTP/1.0
             headers.set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
@@ -108,7 +110,7 @@ final class ResponseWriter {
 
     private void addCommonHeaders(Optional<HttpRequest> head, HttpHeaders headers, String mediaType) {
         headers.set("content-type", mediaType);
-        headers.set("cache-control", "no-store");
+        headers.set("cache-control", headers.get("cache-control", "no-store"));
         headers.set("x-content-type-options", "nosniff");
         if (!mediaType.endsWith("json")) {
             headers.set("content-security-policy", CONTENT_SECURITY_POLICY);

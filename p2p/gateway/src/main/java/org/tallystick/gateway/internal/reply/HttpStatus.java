@@ -4,6 +4,7 @@ package org.tallystick.gateway.internal.reply;
 public enum HttpStatus {
     OK(200),
     ACCEPTED(202),
+    NOT_MODIFIED(304),
     PERMANENT_REDIRECT(308),
     BAD_REQUEST(400),
     UNAUTHORIZED(401),

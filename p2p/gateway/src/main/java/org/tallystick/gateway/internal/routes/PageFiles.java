@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
@@ -22,7 +23,12 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.model.Bytes;
 
-/** The files of the page and of the application. Each is read and compressed once. No other resource is served. Thread-safe. */
+/**
+ * The files of the page and of the application. Each is read and compressed once. No other resource is served. Thread-safe.
+ *
+ * <p>A browser may keep a script, a style sheet or a picture, but asks before each use whether it is still the right one. So a
+ * page never runs a module of an earlier release. It may not keep a document: going back could show what a reader has left there.
+ */
 public final class PageFiles {
     public static final List<String> PATHS = List.of(
             "/",
@@ -140,7 +146,17 @@ public final class PageFiles {
     /** The answer to a request for a path that this class {@linkplain #has has}. */
     HttpAnswer serve(GatewayRequest request) {
         boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
-        return loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
+        HttpAnswer file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
+        String tag = file.headers().get("etag");
+        // The header is a list of quoted tags, each perhaps with the W/ that a proxy has put before it.
+        boolean clientHasIt = tag != null && request.headers().find("if-none-match").orElse("").contains(tag);
+        return clientHasIt
+                ? new HttpAnswer(HttpStatus.NOT_MODIFIED, file.mediaType(), Bytes.EMPTY, cacheHeaders(tag))
+                : file;
+    }
+
+    private static Map<String, String> cacheHeaders(String tag) {
+        return Map.of("etag", tag, "cache-control", "no-cache", "vary", "accept-encoding");
     }
 
     private static boolean acceptsGzip(String acceptEncoding) {
@@ -160,7 +176,14 @@ public final class PageFiles {
             throw new UncheckedIOException(e);
         }
         String mediaType = mediaTypeOf(variant.file()).orElseThrow() + "; charset=utf-8";
-        Map<String, String> headers = variant.gzip() ? Map.of("content-encoding", "gzip") : Map.of();
-        return new HttpAnswer(HttpStatus.OK, mediaType, Bytes.wrap(bytes.toByteArray()), headers);
+        Bytes body = Bytes.wrap(bytes.toByteArray());
+        Map<String, String> headers = new HashMap<>();
+        if (variant.gzip()) {
+            headers.put("content-encoding", "gzip");
+        }
+        if (!variant.file().endsWith(".html")) {
+            headers.putAll(cacheHeaders('"' + Sha256.hash(body).toHex() + '"'));
+        }
+        return new HttpAnswer(HttpStatus.OK, mediaType, body, Map.copyOf(headers));
     }
 }

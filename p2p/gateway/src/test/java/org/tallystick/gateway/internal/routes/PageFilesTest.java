@@ -1,0 +1,49 @@
+package org.tallystick.gateway.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+
+class PageFilesTest {
+    private final PageFiles files = new PageFiles(Optional.empty());
+
+    private HttpAnswer get(String path, Map<String, String> headers) {
+        return files.serve(TestRequests.head("GET", path, headers));
+    }
+
+    private String tagOf(String path, String coding) {
+        return get(path, Map.of("accept-encoding", coding)).headers().get("etag");
+    }
+
+    @Test
+    void aClientThatHasAFileIsNotSentItAgain() {
+        String tag = tagOf("/page.js", "gzip");
+
+        for (String known : new String[] {tag, "W/" + tag, "\"other\", " + tag}) {
+            HttpAnswer answer = get("/page.js", Map.of("accept-encoding", "gzip", "if-none-match", known));
+            assertThat(answer.status()).isEqualTo(HttpStatus.NOT_MODIFIED);
+            assertThat(answer.body().size()).isZero();
+            assertThat(answer.headers()).containsEntry("etag", tag).containsEntry("cache-control", "no-cache");
+        }
+    }
+
+    @Test
+    void theTagOfOtherContentOrOfAnotherCodingDoesNotCount() {
+        for (String other : new String[] {tagOf("/words.js", "identity"), tagOf("/page.js", "gzip"), ""}) {
+            assertThat(get("/page.js", Map.of("if-none-match", other)).status()).isEqualTo(HttpStatus.OK);
+        }
+    }
+
+    @Test
+    void allGatewaysBehindOneAddressGiveTheSameTag() {
+        HttpAnswer ofAnother = new PageFiles(Optional.empty())
+                .serve(TestRequests.head("GET", "/page.css", Map.of("accept-encoding", "gzip")));
+
+        assertThat(ofAnother.headers()).containsEntry("etag", tagOf("/page.css", "gzip"));
+    }
+}
