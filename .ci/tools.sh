@@ -69,7 +69,8 @@ vault_program() {
 # Installs all that the acceptance tier starts.
 acceptance_tools() {
     tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
-        chromium:chromium esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
+        chromium-headless-shell:chromium-headless-shell \
+        esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd \
         zbarimg:zbar-tools pdftoppm:poppler-utils
     java_25

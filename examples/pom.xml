@@ -89,8 +89,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Netty's native code stops working in a JVM in which another copy of it was unloaded, as RedeploymentIT does. -->
-          <reuseForks>false</reuseForks>
+          <excludedGroups>${acceptance.excluded},own-jvm</excludedGroups>
         </configuration>
       </plugin>
       <plugin>
@@ -165,4 +164,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>acceptance</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Classes that measure or change their whole JVM each get a new one. All others share a warm one. -->
+                <id>own-jvm</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>own-jvm</groups>
+                  <excludedGroups>${acceptance.excluded}</excludedGroups>
+                  <reuseForks>false</reuseForks>
+                  <summaryFile>${project.build.directory}/failsafe-reports/own-jvm-summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

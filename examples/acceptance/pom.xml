@@ -17,7 +17,9 @@
   <properties>
     <lint.of.module>,-classfile</lint.of.module>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.tuning>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
+    <!-- This module is the last, and has the machine to itself. A browser test mostly waits for one process at a time. -->
+    <test.processes>2</test.processes>
+    <test.tuning>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
   </properties>
 
   <dependencies>

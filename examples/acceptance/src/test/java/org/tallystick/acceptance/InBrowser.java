@@ -16,16 +16,16 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Chromium, with what goes wrong in it collected in {@code errors}. All test classes share its process, but no context. */
 abstract class InBrowser {
     static Browser browser;
 
-    /** JUnit closes what is in its store, after the last class. */
+    /** JUnit closes what is in the store of its session, after the last class of this JVM. */
     @RegisterExtension
-    static final BeforeAllCallback START = context -> context.getRoot()
-            .getStore(Namespace.GLOBAL)
+    static final BeforeAllCallback START = context -> context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL)
             .getOrComputeIfAbsent(Playwright.class, unused -> startBrowser());
 
     final List<String> errors = new ArrayList<>();
@@ -36,7 +36,7 @@ abstract class InBrowser {
         browser = playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
-                        .setExecutablePath(Programs.find("chromium"))
+                        .setExecutablePath(Programs.find("chromium-headless-shell"))
                         .setArgs(List.of(
                                 "--disable-gpu",
                                 "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -41,6 +42,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
 
 @Timeout(180)
+@Tag("own-jvm") // it counts all threads, files and memory
 class OpenCloseIT {
     private static final int ROUNDS = 80;
     private static final int WARM_UP = 45; // until the JVM has compiled what is used most

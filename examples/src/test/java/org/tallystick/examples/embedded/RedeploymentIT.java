@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that replaces an application again and again, and does not end its own process or threads. */
 @Timeout(180)
+@Tag("own-jvm") // Netty's native code stops working in a JVM in which another copy of it was unloaded
 class RedeploymentIT {
     private static final int ROUNDS = 10;
     private static final int WARM_UP = 4;

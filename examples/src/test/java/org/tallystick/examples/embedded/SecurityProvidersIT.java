@@ -5,11 +5,13 @@ import java.security.Provider;
 import java.security.Security;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** The application may register security providers in any order, and change it while nodes run. */
+@Tag("own-jvm") // the provider must be there before the library is first used
 class SecurityProvidersIT {
     private final Provider other = new BouncyCastleProvider();
 

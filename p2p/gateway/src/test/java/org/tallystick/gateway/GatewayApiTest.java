@@ -239,7 +239,9 @@ class GatewayApiTest extends GatewayFixture {
         HttpResponse<?> unchanged = send(request("/page.js").header("if-none-match", tag));
         assertThat(unchanged.statusCode()).isEqualTo(304);
         assertThat(unchanged.headers().allValues("cache-control")).containsExactly("no-cache");
-        assertThat(unchanged.headers().map()).containsKey("content-security-policy").doesNotContainKey("content-length");
+        assertThat(unchanged.headers().map())
+                .containsKey("content-security-policy")
+                .doesNotContainKey("content-length");
         assertThat(outcome(get("/HttpGateway.class"))).isEqualTo("404 NOT_FOUND");
     }
 

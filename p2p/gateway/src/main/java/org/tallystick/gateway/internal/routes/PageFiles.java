@@ -149,7 +149,8 @@ public final class PageFiles {
         HttpAnswer file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
         String tag = file.headers().get("etag");
         // The header is a list of quoted tags, each perhaps with the W/ that a proxy has put before it.
-        boolean clientHasIt = tag != null && request.headers().find("if-none-match").orElse("").contains(tag);
+        boolean clientHasIt = tag != null
+                && request.headers().find("if-none-match").orElse("").contains(tag);
         return clientHasIt
                 ? new HttpAnswer(HttpStatus.NOT_MODIFIED, file.mediaType(), Bytes.EMPTY, cacheHeaders(tag))
                 : file;
