@@ -112,6 +112,7 @@ test('durations and decimals are shown with nothing rounded away', () => {
 });
 
 test('the proof of a failed step does not look like a success', () => {
+  /** @param {string} name of an event */
   const endedWith = (name) => ({ status: 'SUCCEEDED', events: [{ contract: 'approvals', name }] });
 
   assert.equal(hadNoEffect(endedWith('StepFailed')), true);
