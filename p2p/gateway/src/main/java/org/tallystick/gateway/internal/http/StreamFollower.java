@@ -6,7 +6,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
 import org.tallystick.gateway.internal.reply.ChainPosition;
@@ -22,9 +21,6 @@ import org.tallystick.gateway.internal.shares.GatewayPlaces;
  * thread.
  */
 final class StreamFollower {
-    /** A stream without news still gets its position this often, so that proxies and the client see that it is alive. */
-    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
-
     private final EventStream stream;
     private final AdmittedRequest admitted;
     private final Channel channel;
@@ -32,11 +28,11 @@ final class StreamFollower {
     private final Dispatcher dispatcher;
     private final EventFeed feed;
     private final LongSupplier nanoTime;
+    private final StreamPace pace;
 
     private ChainPosition position;
     private boolean isPieceUnderWay;
     private long lastReadyAtNanos;
-    private long heartbeatDueAtNanos;
 
     StreamFollower(
             EventStream stream,
@@ -53,7 +49,7 @@ final class StreamFollower {
         this.nanoTime = services.nanoTime();
         this.position = stream.from();
         this.lastReadyAtNanos = nanoTime.getAsLong();
-        this.heartbeatDueAtNanos = lastReadyAtNanos; // a client gets its position at once
+        this.pace = new StreamPace(nanoTime);
     }
 
     /** When the stream last had nothing left to write. It falls behind while the client does not read. */
@@ -67,8 +63,7 @@ final class StreamFollower {
             return;
         }
         lastReadyAtNanos = nanoTime.getAsLong();
-        boolean isHeartbeatDue = lastReadyAtNanos - heartbeatDueAtNanos >= 0;
-        if (isHeartbeatDue || feed.hasNews(position, admitted.request().payer())) {
+        if (pace.isHeartbeatDue() || (!pace.isPaused() && feed.hasNews(position, admitted.request().payer()))) {
             isPieceUnderWay = true;
             ChainPosition from = position;
             dispatcher
@@ -85,6 +80,13 @@ final class StreamFollower {
         if (fault != null) {
             endWith(HttpProblem.of(fault));
             return;
+        }
+        if (piece.isWithheld()) {
+            pace.onWithheld();
+            if (!pace.isHeartbeatDue()) {
+                isPieceUnderWay = false;
+                return;
+            }
         }
         try {
             write(piece);
@@ -106,7 +108,7 @@ final class StreamFollower {
         if (!succeeded) { // no further piece begins, and the connection ends
             return;
         }
-        heartbeatDueAtNanos = nanoTime.getAsLong() + HEARTBEAT_INTERVAL.toNanos();
+        pace.onWritten();
         isPieceUnderWay = false;
         if (feed.isFollowedByMore(piece)) {
             wake();

@@ -42,8 +42,9 @@ public final class EventFeed {
      *
      * @param text ends with the id of {@code next}, even if it has no message
      * @param next the position after these messages
+     * @param isWithheld whether it has no message because its payer has no budget
      */
-    public record StreamPiece(String text, ChainPosition next) {}
+    public record StreamPiece(String text, ChainPosition next, boolean isWithheld) {}
 
     public EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets) {
         this.ledger = ledger;
@@ -64,8 +65,8 @@ public final class EventFeed {
 
     /** Whether the reader is so far behind that it should ask for the next piece at once. */
     public boolean isFollowedByMore(StreamPiece piece) {
-        return piece.text().length() >= FULL_PIECE_CHARS
-                || piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
+        boolean isFarBehind = piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
+        return !piece.isWithheld() && (isFarBehind || piece.text().length() >= FULL_PIECE_CHARS);
     }
 
     /**
@@ -85,12 +86,13 @@ public final class EventFeed {
         ChainPosition next = isRightAfterHead ? ChainPosition.after(head) : from;
 
         StringBuilder text = new StringBuilder();
-        if (budgets.allows(payer)) {
+        boolean hasBudget = budgets.allows(payer);
+        if (hasBudget) {
             next = appendBlocks(stream, next, head.height(), text);
             budgets.charge(payer, WRITE_MILLIS_PER_PIECE + text.length() / CHARS_WRITTEN_PER_MILLI);
         }
         text.append("id: " + next + "\n\n"); // moves the client's position past what its filter left out
-        return new StreamPiece(text.toString(), next);
+        return new StreamPiece(text.toString(), next, !hasBudget);
     }
 
     /** Appends the messages of blocks until the piece is full; returns the position after them. */

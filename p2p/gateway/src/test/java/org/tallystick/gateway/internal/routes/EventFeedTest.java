@@ -126,7 +126,7 @@ class EventFeedTest {
         budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
 
         assertThat(feed.hasNews(start, TestRequests.CLIENT)).isFalse();
-        assertThat(ask(all(StreamKind.BLOCKS, start)).join()).isEqualTo(new StreamPiece("id: 1\n\n", start));
+        assertThat(ask(all(StreamKind.BLOCKS, start)).join()).isEqualTo(new StreamPiece("id: 1\n\n", start, true));
     }
 
     @Test
