@@ -22,7 +22,16 @@ public final class GovernanceState {
     /** The key of the last change that was decided. */
     public static final Bytes SCHEDULED = TABLES.scheduled.stateKey();
 
+    /** The first byte of every key in the table of open proposals. */
+    private static final int PROPOSALS_TABLE =
+            TABLES.proposals.stateKey(GovernanceContract.ACCOUNT).get(0);
+
     private GovernanceState() {}
+
+    /** Whether a key of the contract is that of an open proposal, which one governor can change with every block. */
+    public static boolean isProposal(Bytes key) {
+        return key.get(0) == PROPOSALS_TABLE;
+    }
 
     /** The state that a genesis gives the contract. */
     public static Map<Bytes, Bytes> of(LedgerConfig config) {

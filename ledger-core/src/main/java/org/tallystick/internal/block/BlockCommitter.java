@@ -13,6 +13,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.members.QuotaState;
@@ -169,7 +170,9 @@ public final class BlockCommitter {
                     removed.ifPresent(changed::add);
                     all |= removed.isEmpty();
                 }
-                exemptions |= ofMembers || GRANT_EXEMPTIONS.contains(key.space());
+                boolean isProposal =
+                        key.space().equals(GovernanceContract.ID.name()) && GovernanceState.isProposal(key.key());
+                exemptions |= ofMembers || (GRANT_EXEMPTIONS.contains(key.space()) && !isProposal);
             }
         }
         if (all || exemptions || !changed.isEmpty()) {

@@ -1,7 +1,6 @@
 package org.tallystick.gateway.internal.access;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
@@ -16,7 +15,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
-/** Asks the ledger whether an account may read a scope, and in which tier and group it pays. Thread-safe; waits for the node. */
+/**
+ * Asks the ledger whether an account may read a scope, and in which tier and group it pays. It asks on the calling thread, so that no
+ * sign-in waits behind the slow query of another client. Thread-safe.
+ */
 final class ReaderRights {
     /** A group that no organisation can be named after. */
     private static final String GUESTS_OF_GOVERNORS = "/";
@@ -33,11 +35,10 @@ final class ReaderRights {
         if (isGovernor(account)) {
             return new AccessDecision(account, true, Optional.of(GatewayPayer.alone(Tier.RESERVED, account)));
         }
-        CompletableFuture<Optional<String>> organisation =
-                organisationOf(account); // first, to wait for two answers at once
+        Optional<String> organisation = organisationOf(account);
         boolean isNamed = local.accounts().contains(account);
         Optional<ScopedRole> role = isNamed ? Optional.empty() : readingRole(account, scope);
-        return new AccessDecision(account, isNamed || role.isPresent(), payerOf(account, organisation.join(), role));
+        return new AccessDecision(account, isNamed || role.isPresent(), payerOf(account, organisation, role));
     }
 
     private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
@@ -61,19 +62,18 @@ final class ReaderRights {
 
     /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
     private String groupOfGuest(AccountId guest, ScopedRole role) {
-        Optional<AccountId> sponsor = ledger.query(new AccessContract.SponsorOf(roleQuery(guest, role)))
-                .join();
-        return sponsor.flatMap(account -> organisationOf(account).join()).orElse(GUESTS_OF_GOVERNORS);
+        Optional<AccountId> sponsor = ledger.state().queryHere(new AccessContract.SponsorOf(roleQuery(guest, role)));
+        return sponsor.flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
     }
 
     private boolean hasOrganisations() {
         return ledger.genesis().lists(MembersContract.ID);
     }
 
-    private CompletableFuture<Optional<String>> organisationOf(AccountId account) {
+    private Optional<String> organisationOf(AccountId account) {
         return hasOrganisations()
-                ? ledger.query(new MembersContract.OrganisationOf(account))
-                : CompletableFuture.completedFuture(Optional.empty());
+                ? ledger.state().queryHere(new MembersContract.OrganisationOf(account))
+                : Optional.empty();
     }
 
     private boolean isGovernor(AccountId account) {
@@ -95,7 +95,7 @@ final class ReaderRights {
             return false;
         }
         Bytes query = access.get().encode(roleQuery(account, role));
-        return ledger.state().query(AccessContract.ID, query).join() instanceof QueryResult.Answer;
+        return ledger.state().queryHere(AccessContract.ID, query) instanceof QueryResult.Answer;
     }
 
     private AccessContract.RequireRole roleQuery(AccountId account, ScopedRole role) {

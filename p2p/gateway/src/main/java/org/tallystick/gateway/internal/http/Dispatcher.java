@@ -163,7 +163,9 @@ final class Dispatcher {
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = HttpProblem.of(e);
-            charges.chargeFailure(admitted.request().payer(), problem); // here, as the client may have hung up
+            if (admitted.route().worker() == RouteWorker.QUERIES) { // here, as the client may have hung up
+                charges.chargeFailedQuery(admitted.request().payer(), problem);
+            }
             throw problem;
         }
     }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.tallystick.gateway.internal.reply.GatewayReply;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
@@ -17,8 +18,8 @@ final class RequestCharges {
     /** What a transaction costs that has not become final: the node has checked its signatures for nothing. */
     private static final double FUTILE_TRANSACTION_MILLIS = 5;
 
-    /** What a query costs, beside its time, that has read all that it may and then has no answer. */
-    private static final double FUTILE_QUERY_MILLIS = 500;
+    /** What a query costs, beside its time, that has used all its resource units or all its time, and has no answer. */
+    private static final double FUTILE_QUERY_MILLIS = 1_500;
 
     /** The code with which the node reverts such a query. */
     private static final String OUT_OF_RESOURCES = "out-of-resources";
@@ -53,9 +54,9 @@ final class RequestCharges {
         }
     }
 
-    /** Charges extra if the problem of a handler shows a futile query. */
-    void chargeFailure(GatewayPayer payer, HttpProblem problem) {
-        if (problem.reason().equals(OUT_OF_RESOURCES)) {
+    /** Charges extra if the problem of a query shows that it was futile. On a busy node an endless one times out first. */
+    void chargeFailedQuery(GatewayPayer payer, HttpProblem problem) {
+        if (problem.reason().equals(OUT_OF_RESOURCES) || problem.status() == HttpStatus.GATEWAY_TIMEOUT) {
             budgets.charge(payer, FUTILE_QUERY_MILLIS);
         }
     }

@@ -63,7 +63,9 @@ final class StreamFollower {
             return;
         }
         lastReadyAtNanos = nanoTime.getAsLong();
-        if (pace.isHeartbeatDue() || (!pace.isPaused() && feed.hasNews(position, admitted.request().payer()))) {
+        if (pace.isHeartbeatDue()
+                || (!pace.isPaused()
+                        && feed.hasNews(position, admitted.request().payer()))) {
             isPieceUnderWay = true;
             ChainPosition from = position;
             dispatcher

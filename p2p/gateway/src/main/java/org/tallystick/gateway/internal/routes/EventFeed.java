@@ -65,7 +65,8 @@ public final class EventFeed {
 
     /** Whether the reader is so far behind that it should ask for the next piece at once. */
     public boolean isFollowedByMore(StreamPiece piece) {
-        boolean isFarBehind = piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
+        boolean isFarBehind =
+                piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
         return !piece.isWithheld() && (isFarBehind || piece.text().length() >= FULL_PIECE_CHARS);
     }
 

@@ -104,13 +104,23 @@ class DispatcherTest {
     }
 
     @Test
-    void aQueryThatRunsOutOfResourcesCostsHalfASecondMore() {
+    void aQueryThatRunsOutOfResourcesCostsASecondAndAHalfMore() {
         handler = request -> {
             throw reverted("out-of-resources");
         };
 
-        assertThat(List.of(get("/query"), get("/query"), get("/query")))
-                .containsExactly("422 out-of-resources", "422 out-of-resources", "429 TOO_MANY_REQUESTS");
+        assertThat(List.of(get("/query"), get("/query")))
+                .containsExactly("422 out-of-resources", "429 TOO_MANY_REQUESTS");
+    }
+
+    @Test
+    void aQueryThatTimesOutCostsAsMuchButNoOtherRequestDoes() {
+        handler = request -> {
+            throw HttpProblem.timeout("");
+        };
+
+        assertThat(List.of(submit(1), get("/query"), get("/query")))
+                .containsExactly("504 TIMEOUT", "504 TIMEOUT", "429 TOO_MANY_REQUESTS");
     }
 
     @Test
@@ -124,7 +134,7 @@ class DispatcherTest {
                     begin(TestRequests.get("/query"), 0);
                     runtime.runTasks();
                 }))
-                .isEqualTo(2);
+                .isEqualTo(1);
     }
 
     @Test
