@@ -126,6 +126,7 @@ final class RandomPlay {
         var rules = Rules.money().withPauses(Duration.ZERO, Duration.ZERO);
         List<Call<?>> calls = new ArrayList<>(List.of(
                 new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
+                new AccessContract.GrantToGuest(new AccessContract.Holder(Entitlement.CLERK, id(shop), SCHEME.name()), AccessContract.Terms.UNLIMITED),
                 new SetScheme(SCHEME, new Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), rules)),
                 describing(SCHEME),
                 new SetState(SCHEME, State.ACTIVE),
@@ -142,7 +143,7 @@ final class RandomPlay {
         var key = sign(holder, new Possession(rightOf(holder), Medium.PHONE, -1, soon));
         var activation = new Instruction(new Activate(key), round, soon);
         return List.of(
-                new Move(person(), new Relay(sign(officer, activation))),
+                new Move(mostly(shop), new Relay(sign(officer, activation))),
                 new Move(mostly(shop), new Join(SCHEME)),
                 new Move(shop, sale(Mode.RESERVATION, 2 * round, soon)),
                 new Move(shop, sale(Mode.UP_TO, 2 * round + 1, soon)),

@@ -7,7 +7,6 @@ import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +16,6 @@ import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 
 /** From the letter to a parent's phone, back in after a loss, and school costs and complaints to the office and the auditor. */
 class TownHolderIT extends TownBrowser {
@@ -62,16 +60,16 @@ class TownHolderIT extends TownBrowser {
     @ValueSource(strings = {"nl", "en"})
     void fromTheLetterToAComplaint(String spoken) throws IOException {
         speak(spoken);
-        Resident family = Residents.household(
+        Residents.unprinted(
                 town, scheme(SchemeDesk.budget("Meedoen " + spoken)), scheme(SchemeDesk.bills("School " + spoken)));
-        town.carryOut(new PrepareLetters(List.of(family.id())));
         Page office = officer(0);
         go(office, "office/letters");
         look(office, "Who printed what|Wie drukte wat af", "letters");
         office.locator("[name=language]").first().selectOption(spoken);
-        press(office, "Show the letters|Toon de brieven");
+        press(office, "Make the letters|Maak de brieven");
         look(office, "within six weeks|binnen zes weken", "letter");
         assertThat(office.innerText(".letter")).contains("300", "Dorpsstraat 1", "9999 AB");
+        assertThat(approveLatest().failed()).isZero();
 
         Page phone = open("holder?code=" + office.innerText(".letter .code").replace(" ", ""));
         look(phone, "Been here before|Al eerder begonnen", "activation");

@@ -14,11 +14,12 @@ import org.tallystick.model.MaxBytes;
  * What has become of one letter: the phone that has used it, and whether it is reported lost. A letter without this dossier is unused.
  * A phone is known by the key with which it signs in, which follows from its recovery code and never reaches the ledger.
  *
- * @param letter the account with which the letter's reader signs in
+ * @param letter its id
  * @param phones those that have had the letter, the present one last
+ * @param sealedLetter the letter's code, which only the present phone can read; it opens the rights that are granted later
  */
 public record Handset(
-        Hash household, AccountId letter, List<Tenure> phones, Optional<Passkey> passkey, boolean isBlocked) {
+        Hash household, AccountId letter, List<Tenure> phones, Optional<Bytes> sealedLetter, Optional<Passkey> passkey, boolean isBlocked) {
     /** Finds the dossiers that are erased with a household. */
     public static final Index<Handset> BY_HOUSEHOLD =
             Index.of(Handset.class, "household", handset -> List.of(handset.household()));
@@ -48,7 +49,7 @@ public record Handset(
 
     /** A letter that no phone has used. */
     public static Handset unused(Hash household, AccountId letter) {
-        return new Handset(household, letter, List.of(), Optional.empty(), false);
+        return new Handset(household, letter, List.of(), Optional.empty(), Optional.empty(), false);
     }
 
     /** Whether a key is that of the phone that works now. */
@@ -64,19 +65,19 @@ public record Handset(
     }
 
     /** The same on a further phone, which the old passkey does not open. */
-    public Handset on(AccountId key, Instant now) {
+    public Handset on(AccountId key, Bytes sealed, Instant now) {
         List<Tenure> all =
                 Stream.concat(phones.stream(), Stream.of(new Tenure(key, now))).toList();
-        return new Handset(household, letter, all, Optional.empty(), isBlocked);
+        return new Handset(household, letter, all, Optional.of(sealed), Optional.empty(), isBlocked);
     }
 
     /** The same with another passkey, or none. */
     public Handset with(Optional<Passkey> next) {
-        return new Handset(household, letter, phones, next, isBlocked);
+        return new Handset(household, letter, phones, sealedLetter, next, isBlocked);
     }
 
     /** The same, blocked for good. */
     public Handset blocked() {
-        return new Handset(household, letter, phones, passkey, true);
+        return new Handset(household, letter, phones, sealedLetter, passkey, true);
     }
 }

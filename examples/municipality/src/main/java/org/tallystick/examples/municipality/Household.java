@@ -69,13 +69,17 @@ public record Household(
             .searchedBy(Household::searchTerms);
 
     /**
-     * A person who gets a letter: a parent, or an adult holder. {@link LetterKeys#guardian} makes one.
+     * A person who gets a letter: a parent, or an adult holder.
      *
      * @param address where the letter goes, if not to that of the household
-     * @param salt gives the code of the letter, together with the service's key; a new letter has a new one
-     * @param letter the account with which the letter's reader signs in
+     * @param letter the random id of the present letter, which gets one code when it is first printed
      */
-    public record Guardian(String name, Optional<Address> address, Hash salt, AccountId letter) {}
+    public record Guardian(String name, Optional<Address> address, AccountId letter) {
+        /** A parent with a new letter. */
+        public static Guardian of(String name, Optional<Address> address) {
+            return new Guardian(name, address, new AccountId(Secrets.random()));
+        }
+    }
 
     /**
      * A child or an adult. A member that moves takes this record along, and so its rights.

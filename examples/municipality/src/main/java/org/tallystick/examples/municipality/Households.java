@@ -71,11 +71,11 @@ public final class Households {
                         .findFirst());
     }
 
-    /** Whose present letter has this {@linkplain LetterKeys#signInKey key to sign in}, whether or not it has been used. */
-    public Optional<Addressee> byLetter(AccountId key) {
-        return first(Household.BY_LETTER, key)
+    /** Whose present letter has this id, whether or not it has been used. */
+    public Optional<Addressee> byLetter(AccountId letter) {
+        return first(Household.BY_LETTER, letter)
                 .flatMap(household -> addressees(household)
-                        .filter(addressee -> addressee.guardian().letter().equals(key))
+                        .filter(addressee -> addressee.guardian().letter().equals(letter))
                         .findFirst());
     }
 

@@ -1,10 +1,12 @@
 package org.tallystick.examples.municipality;
 
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.application.PrintedCode;
-import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
@@ -16,67 +18,55 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
 
 /**
- * The code of a parent's letter, with which its reader signs in, and the letter's key for each right. Nothing is stored.
- * Safe for use by several threads.
+ * The keys of parents' letters. A code is made in the browser that prints it, and the town knows only its account. Safe for use by
+ * several threads.
  */
 public final class LetterKeys {
     /** The first character of a letter's code. */
     public static final char KIND = 'A';
 
-    private final Function<String, Hash> secrets;
+    /** An SQL condition: the {@code LetterIssued} event {@code e} is not of the first letters that its right has got. */
+    public static final String IS_FURTHER_LETTER = """
+            (exists (select 1 from ledger_entitlement_letter_issued_events f
+                where f.right_ = e.right_ and f.row_key < e.row_key and f.transaction_id <> e.transaction_id)
+              or exists (select 1 from ledger_entitlement_letter_revoked_events f
+                where f.right_ = e.right_ and f.block_time <= e.block_time)
+              or exists (select 1 from ledger_entitlement_activated_events f
+                where f.right_ = e.right_ and f.block_time < e.block_time))""";
 
-    /** Takes the service's secret for each use. */
-    public LetterKeys(Function<String, Hash> secrets) {
-        this.secrets = secrets;
+    private final Function<AccountId, Optional<AccountId>> codes;
+
+    /** Takes the account of each letter's code, by {@link Guardian#letter}; empty until two officers have agreed to one. */
+    public LetterKeys(Function<AccountId, Optional<AccountId>> codes) {
+        this.codes = codes;
     }
 
-    /** The key with which the reader of a letter signs in; in the pages {@code keyOfCode(code)}. */
+    /** The key with which the reader of a letter signs in, and activates rights; in the pages {@code keyOfCode(code)}. */
     public static PrivateKey signInKey(PrintedCode code) {
         return code.key("");
     }
 
-    /** The key that activates one right. It does not follow from the code, so a code that an officer has kept opens no later right. */
-    public PrivateKey keyFor(Guardian guardian, AccountId right) {
-        return PrivateKey.fromSeed(secrets.apply("letter key " + guardian.salt().toHex() + " "
-                        + right.hash().toHex())
-                .toArray());
+    /** The account of a code, which is all that the town learns of it. */
+    public static AccountId accountOf(PrintedCode code) {
+        return AccountCodec.idOf(signInKey(code).publicKey());
     }
 
-    /** A parent with a new letter. */
-    public Guardian guardian(String name, Optional<Address> address) {
-        Hash salt = Secrets.random();
-        return new Guardian(
-                name, address, salt, AccountCodec.idOf(signInKey(codeOf(salt)).publicKey()));
+    /** The account of a parent's code; empty until that is printed. */
+    public Optional<AccountId> codeOf(Guardian guardian) {
+        return codes.apply(guardian.letter());
     }
 
-    /** The code that a parent's letter shows. */
-    public PrintedCode code(Guardian guardian) {
-        return codeOf(guardian.salt());
-    }
-
-    private PrintedCode codeOf(Hash salt) {
-        return PrintedCode.of(KIND, secrets.apply("letter " + salt.toHex()));
-    }
-
-    /** The account that the ledger knows as a parent's letter for one right. */
-    public AccountId accountFor(Guardian guardian, AccountId right) {
-        return AccountCodec.idOf(keyFor(guardian, right).publicKey());
-    }
-
-    /** The one or two calls that grant a member a right, with the letters of those who may open it. */
+    /** The one or two calls that grant a member a right, for the letters that are printed. Printing adds the others. */
     public List<Call<?>> issue(Household household, Member member, Scheme scheme, Quantity amount) {
         AccountId right = member.rightIn(scheme);
-        List<Parent> parents = household.parentsOf(member);
-        List<AccountId> letters = parents.stream()
-                .map(parent -> accountFor(household.guardian(parent).orElseThrow(), right))
-                .toList();
-        return parents.contains(Parent.FIRST)
-                ? List.of(new Issue(scheme, right, amount, letters))
-                : List.of(
+        Map<Parent, AccountId> letters = new EnumMap<>(Parent.class);
+        household.parentsOf(member).forEach(parent -> household.guardian(parent).flatMap(this::codeOf).ifPresent(code -> letters.put(parent, code)));
+        return letters.keySet().equals(Set.of(Parent.SECOND))
+                ? List.of(
                         new Issue(scheme, right, amount, List.of()),
-                        new IssueLetter(right, Parent.SECOND, letters.get(0)));
+                        new IssueLetter(right, Parent.SECOND, letters.get(Parent.SECOND)))
+                : List.of(new Issue(scheme, right, amount, List.copyOf(letters.values())));
     }
 }

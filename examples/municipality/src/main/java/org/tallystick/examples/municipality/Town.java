@@ -16,6 +16,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.model.AccountId;
 
 /** What all parts of the application share. It holds no state. Safe for use by several threads; methods may block. */
@@ -112,9 +113,9 @@ public final class Town {
         return new Households(kit);
     }
 
-    /** The codes and keys of letters. */
+    /** The keys of letters. */
     public LetterKeys letters() {
-        return new LetterKeys(kit::secret);
+        return new LetterKeys(new Printings(this)::codeOf);
     }
 
     /** A right; refuses the operation with {@code NoRight} if there is none. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
+import org.tallystick.application.Application.Definition;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Pages;
@@ -120,7 +121,8 @@ public final class TownApplication extends Application {
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
         boolean isTrial = values.text("sign-in.provider").equals("made-up");
         application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town, isTrial));
-        QrOperations.install(application, Town.OFFICERS.or(town.holders()), town.shops());
+        // The pages draw every QR code themselves, since each holds a secret.
+        QrOperations.install(application, Access.of(caller -> false), town.shops());
         installParts(town, application);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
@@ -18,6 +19,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -31,11 +33,15 @@ import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
 import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
+import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Makes up schemes, families and shops in a {@link BenchTown}, by the town's own operations. */
@@ -58,7 +64,7 @@ public record BenchPeople(BenchTown town) {
             return child().rightIn(scheme);
         }
 
-        /** The account with which the reader of the parent's letter signs in. */
+        /** The id of the parent's letter. */
         public AccountId letter() {
             return household.parents().get(0).letter();
         }
@@ -130,10 +136,20 @@ public record BenchPeople(BenchTown town) {
         return shop;
     }
 
+    /** The key with which the reader of a letter signs in. The letter is printed, unless it has been. */
+    public AccountId code(AccountId letter) {
+        return new Printings(town.town()).codeOf(letter).orElseGet(() -> {
+            Addressee parent = town.town().households().byLetter(letter).orElseThrow();
+            LetterWish wish = new LetterWish(parent.household().id(), parent.parent(), town.account("code of " + letter));
+            town.approve(town.officer(new PrepareLetters(List.of(wish))).order());
+            return wish.code();
+        });
+    }
+
     /** The key with which a letter's phone signs in. The letter is used, unless it has been. */
     public AccountId phone(AccountId letter) {
         AccountId phone = town.account("phone of " + letter);
-        town.call(letter, new UseLetter(phone));
+        town.call(code(letter), new UseLetter(phone, Bytes.utf8("sealed")));
         return phone;
     }
 
@@ -145,7 +161,8 @@ public record BenchPeople(BenchTown town) {
     /** The same for any letter and right. */
     public AccountId key(AccountId letter, AccountId right) {
         AccountId key = town.account("key of " + letter + " for " + right);
-        town.call(phone(letter), new LinkRights(List.of(possession(key, right, Medium.PHONE))));
+        Activate activate = new Activate(possession(key, right, Medium.PHONE));
+        town.call(phone(letter), new LinkRights(List.of(instruction(code(letter), activate))));
         return key;
     }
 

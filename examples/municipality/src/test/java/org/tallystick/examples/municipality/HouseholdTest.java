@@ -11,19 +11,17 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 class HouseholdTest {
     private static final Scheme SCHEME = new Scheme("town/pass/2027");
     private static final Quantity AMOUNT = Quantity.cents(100);
 
-    private final LetterKeys letters = new LetterKeys(use -> Sha256.hash(Bytes.utf8(use)));
-    private final Guardian first = letters.guardian("A", Optional.empty());
-    private final Guardian second = letters.guardian("B", Optional.empty());
+    private final Guardian first = Guardian.of("A", Optional.empty());
+    private final Guardian second = Guardian.of("B", Optional.empty());
+    private final LetterKeys letters = new LetterKeys(Optional::of);
     private final Member child = member(Optional.empty());
     private final Member adult = member(Optional.of(Parent.SECOND));
     private final Household household = new Household(
@@ -46,7 +44,7 @@ class HouseholdTest {
                         SCHEME,
                         right,
                         AMOUNT,
-                        List.of(letters.accountFor(first, right), letters.accountFor(second, right))));
+                        List.of(first.letter(), second.letter())));
     }
 
     @Test
@@ -56,7 +54,17 @@ class HouseholdTest {
         assertThat(letters.issue(household, adult, SCHEME, AMOUNT))
                 .containsExactly(
                         new Issue(SCHEME, right, AMOUNT, List.of()),
-                        new IssueLetter(right, Parent.SECOND, letters.accountFor(second, right)));
+                        new IssueLetter(right, Parent.SECOND, second.letter()));
+    }
+
+    @Test
+    void aLetterThatIsNotPrintedOpensNothing() {
+        AccountId right = child.rightIn(SCHEME);
+        Issue closed = new Issue(SCHEME, right, AMOUNT, List.of());
+        assertThat(new LetterKeys(letter -> Optional.empty()).issue(household, child, SCHEME, AMOUNT)).containsExactly(closed);
+        LetterKeys onlySecond = new LetterKeys(letter -> Optional.of(letter).filter(second.letter()::equals));
+        assertThat(onlySecond.issue(household, child, SCHEME, AMOUNT))
+                .containsExactly(closed, new IssueLetter(right, Parent.SECOND, second.letter()));
     }
 
     @Test

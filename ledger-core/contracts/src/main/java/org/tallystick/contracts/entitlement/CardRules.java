@@ -38,6 +38,7 @@ import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
 import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -97,7 +98,10 @@ record CardRules(EntitlementTables tables, Authority authority) {
         tables.putCard(context, key.signer(), card);
     }
 
-    /** Hands an unused letter over to a phone. The caller has checked the signature of the letter's key. */
+    /**
+     * Hands an unused letter over to a phone. The caller has checked the signature of the letter's key. A clerk must send it, so that
+     * neither the person who has printed a code nor the service opens a right alone.
+     */
     void activate(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
         Parent parent = parentWith(
@@ -106,8 +110,10 @@ record CardRules(EntitlementTables tables, Authority authority) {
                         letter ->
                                 letter.key().equals(letterKey) && letter.phone().isEmpty())
                 .orElseThrow(() -> new ContractRevert(new WrongLetter()));
+        Scheme scheme = tables.right(context, right).scheme();
+        authority.clerk(context, scheme.name(), Amount.ZERO);
         handOver(context, new LetterId(right, parent), phone);
-        context.emit(new Activated(tables.right(context, right).scheme(), right, parent, phone.signer()));
+        context.emit(new Activated(scheme, right, parent, phone.signer()));
     }
 
     /** Replaces an active phone, whose signature the caller has checked. */

@@ -113,6 +113,7 @@ public final class Entitlement extends HolderRecords {
         act(UnblockRight.class, rights::unblock);
         act(IssueLetter.class, rights::issueLetter);
         act(RevokeLetter.class, rights::revokeLetter);
+        act(ReleaseRight.class, rights::release);
         act(IssueCoupon.class, cards::issueCoupon);
         act(IssueCard.class, cards::issueCard);
         act(TopUp.class, cards::topUp);

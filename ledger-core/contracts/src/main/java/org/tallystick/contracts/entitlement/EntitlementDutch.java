@@ -19,6 +19,7 @@ final class EntitlementDutch {
             UnblockRight = Deblokkeer recht {right}.
             IssueLetter = Geef de {parent} een nieuwe brief voor recht {right}; diens eerdere brief en telefoon \
             vervallen.
+            ReleaseRight = Trek alle brieven en telefoons van recht {right} in, tenzij er geld onderweg is.
             RevokeLetter = Trek brief en telefoon van de {parent} voor recht {right} in.
             IssueCoupon = Zet {value} van recht {key.statement.right} op een bon.
             IssueCard = Zet {value} van recht {key.statement.right} op een pas met pincode, voor hooguit {daily} \
@@ -86,6 +87,7 @@ final class EntitlementDutch {
             Blocked = Dit recht is geblokkeerd.
             CardUnusable = Deze pas is {state}.
             WrongMedium = Dit kan niet met dit soort pas.
+            MoneyUnderWay = Dit recht heeft nog papier, een reservering of geld van een rekening.
             WrongLetter = Deze brief is onbekend, gebruikt of vervangen.
             AboveMaximum = Eén persoon kan hooguit {each} krijgen.
             NotEnoughLeft = Hiervoor is niet genoeg over.
@@ -310,6 +312,7 @@ final class EntitlementDutch {
             request = aanvraag
             reserved = gereserveerd
             review = controletijd
+            releaseRight = recht vrijgeven
             revokeLetter = brief intrekken
             right = recht
             rights = rechten

@@ -18,6 +18,7 @@ final class EntitlementEnglish {
             BlockRight = Block right {right}.
             UnblockRight = Unblock right {right}.
             IssueLetter = Give the {parent} a new letter for right {right}; their earlier letter and phone stop working.
+            ReleaseRight = End all letters and phones of right {right}, unless money is under way.
             RevokeLetter = End the letter and phone of the {parent} for right {right}.
             IssueCoupon = Put {value} of right {key.statement.right} on a coupon.
             IssueCard = Put {value} of right {key.statement.right} on a PIN card, for at most {daily} a day.
@@ -84,6 +85,7 @@ final class EntitlementEnglish {
             Blocked = This right is blocked.
             CardUnusable = This card is {state}.
             WrongMedium = This is not possible with this kind of card.
+            MoneyUnderWay = This right still has paper, a reservation, or money of a bill.
             WrongLetter = This letter is unknown, used or replaced.
             AboveMaximum = One person can be granted at most {each}.
             NotEnoughLeft = Not enough is left for this.

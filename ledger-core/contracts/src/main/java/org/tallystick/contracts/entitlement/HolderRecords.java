@@ -18,7 +18,7 @@ public abstract class HolderRecords extends PayoutRecords {
     /** What a holder can do. A letter's key signs {@link Activate}, and an active phone of the right all others. */
     public sealed interface Deed {}
 
-    /** The letter hands over to a phone, once. */
+    /** The letter hands over to a phone, once. Only a clerk relays this. */
     public record Activate(Signed<Possession> phone) implements Deed {}
 
     /** The phone hands over to a new key, and stops working. */

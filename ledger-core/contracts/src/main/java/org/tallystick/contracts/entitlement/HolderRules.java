@@ -24,7 +24,7 @@ import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
 import org.tallystick.model.AccountId;
 
-/** Carries out what holders have signed in {@link Entitlement}. The sender of the call has no say in it. */
+/** Carries out what holders have signed in {@link Entitlement}. The sender cannot change it. */
 record HolderRules(EntitlementTables tables, CardRules cards, BookingRules bookings, ClaimRules claims) {
     void relay(Relay call, CallContext context) throws ContractRevert {
         Instruction instruction = context.accept(call.instruction());

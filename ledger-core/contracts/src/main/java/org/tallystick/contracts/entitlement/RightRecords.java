@@ -205,6 +205,14 @@ public abstract class RightRecords extends SchemeRecords {
     @AlwaysPossible
     public record RevokeLetter(AccountId right, Parent parent) implements Call<Void> {}
 
+    /**
+     * An issuer ends both letters and phones of a right, so that it can pass to another family. Reverts with {@link MoneyUnderWay}
+     * while anything is on paper, reserved or owed, or if a bill was claimed since the issuer looked.
+     *
+     * @param claims {@link Right#claims} at that time
+     */
+    public record ReleaseRight(AccountId right, long claims) implements Call<Void> {}
+
     /** An issuer puts part of a right on a coupon. What its one payment leaves goes back to the right. */
     public record IssueCoupon(Signed<Possession> key, Quantity value) implements Call<Void> {}
 
@@ -263,6 +271,9 @@ public abstract class RightRecords extends SchemeRecords {
 
     /** The right is blocked. */
     public record Blocked() implements Reason {}
+
+    /** The right's present family still has paper, a reservation, or money of a bill. */
+    public record MoneyUnderWay() implements Reason {}
 
     /** The card is not active. */
     public record CardUnusable(CardState state) implements Reason {}

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
 import org.tallystick.contracts.entitlement.RightRecords.AboveMaximum;
 import org.tallystick.contracts.entitlement.RightRecords.AlreadyIssued;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
@@ -27,14 +28,17 @@ import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterId;
 import org.tallystick.contracts.entitlement.RightRecords.LetterIssued;
 import org.tallystick.contracts.entitlement.RightRecords.LetterRevoked;
+import org.tallystick.contracts.entitlement.RightRecords.MoneyUnderWay;
 import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.RightRecords.WrongLetter;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
 import org.tallystick.contracts.entitlement.SchemeRecords.OverBudget;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.model.AccountId;
@@ -129,12 +133,25 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
     void revokeLetter(RevokeLetter call, CallContext context) throws ContractRevert {
         authority.clerkOrIssuer(
                 context, tables.right(context, call.right()).scheme().name(), Amount.ZERO);
-        LetterId id = new LetterId(call.right(), call.parent());
+        revoke(context, new LetterId(call.right(), call.parent()));
+    }
+
+    void release(ReleaseRight call, CallContext context) throws ContractRevert {
+        Right right = tables.right(context, call.right());
+        authority.issuer(context, right.scheme().name(), Amount.ZERO);
+        Balance balance = tables.balance(context, new Payee(right.scheme(), call.right()));
+        require(right.onPaper().isZero() && right.budget().reserved().isZero(), new MoneyUnderWay());
+        require(right.claims() == call.claims() && balance.owed().isZero() && balance.debt().isZero(), new MoneyUnderWay());
+        revoke(context, new LetterId(call.right(), Parent.FIRST));
+        revoke(context, new LetterId(call.right(), Parent.SECOND));
+    }
+
+    private void revoke(CallContext context, LetterId id) throws ContractRevert {
         Optional<Letter> letter = tables.letters().get(context, id);
         if (letter.isPresent()) {
             tables.letters().remove(context, id);
             blockPhone(context, letter.get());
-            context.emit(new LetterRevoked(call.right(), call.parent()));
+            context.emit(new LetterRevoked(id.right(), id.parent()));
         }
     }
 

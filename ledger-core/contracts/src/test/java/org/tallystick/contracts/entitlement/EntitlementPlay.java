@@ -32,6 +32,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
+import org.tallystick.contracts.entitlement.PayoutRecords.Offset;
 import org.tallystick.contracts.entitlement.PayoutRecords.PaidOut;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayOut;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
@@ -43,6 +44,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
@@ -75,13 +77,14 @@ final class EntitlementPlay {
             BlockRight.class,
             BlockCard.class,
             RevokeLetter.class,
+            ReleaseRight.class,
             ReportLost.class,
             IssueLetter.class,
             SetLimits.class,
             SetScheme.class);
 
     private static final List<Class<?>> FREQUENT =
-            List.of(Refund.class, Confirm.class, PayOut.class, Settle.class, Activate.class, Claim.class);
+            List.of(Refund.class, Confirm.class, PayOut.class, Settle.class, Activate.class, Claim.class, Offset.class);
     private static final int FIRST_HOLDERS = 6;
     private static final List<Class<?>> OF_CLERK = List.of(
             Pause.class,
@@ -89,6 +92,7 @@ final class EntitlementPlay {
             BlockRight.class,
             RevokeLetter.class,
             BlockCard.class,
+            Activate.class,
             ApproveClaim.class,
             NoteDebit.class,
             Confirm.class,
@@ -152,7 +156,7 @@ final class EntitlementPlay {
         order(new Issue(scheme, right, PlayScene.rulesOf(scheme).quantity(Amount.of(30_000)), List.of(letter)));
         Signed<Possession> key = bench.sign(phone, new Possession(right, Medium.PHONE, -1, soon));
         Signed<Instruction> activation = bench.sign(letter, new Instruction(new Activate(key), 0, soon));
-        send(cast.outsider, new Relay(activation), List.of(key, activation));
+        send(cast.clerk, new Relay(activation), List.of(key, activation));
         return phone;
     }
 

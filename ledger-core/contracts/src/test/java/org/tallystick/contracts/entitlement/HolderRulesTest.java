@@ -50,6 +50,16 @@ class HolderRulesTest extends TownBench {
     }
 
     @Test
+    void aCodeActivatesNothingWithoutTheService() throws Exception {
+        AccountId other = bench.account("other");
+        order(new Issue(SCHEME, other, cents(100), List.of(letter)));
+        Activate activate = new Activate(possession(stranger, other, Medium.PHONE));
+        Relay relay = new Relay(bench.sign(letter, new Instruction(activate, nextNumber(), soon())));
+        assertNeedsRole(Entitlement.CLERK, () -> bench.call(shop, relay));
+        bench.call(clerk, relay);
+    }
+
+    @Test
     void aPhoneThatHasMovedStopsWorking() throws Exception {
         AccountId next = bench.account("next phone");
         instruct(phone, new Move(possession(next, child, Medium.PHONE)));

@@ -8,9 +8,12 @@ import org.tallystick.contract.AmountTooLarge;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.AboveMaximum;
 import org.tallystick.contracts.entitlement.RightRecords.AlreadyIssued;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
 import org.tallystick.contracts.entitlement.RightRecords.Blocked;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
@@ -21,8 +24,10 @@ import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.MoneyUnderWay;
 import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.TooSmall;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
@@ -100,5 +105,21 @@ class RightRulesTest extends TownBench {
         bench.call(clerk, new RevokeLetter(child, Parent.FIRST));
         assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(stranger, shop, Mode.EXACT, Product.ANY, 100));
         assertReverts(new WrongLetter(), () -> instruct(letter, new Activate(possession(pinKey, child, Medium.PHONE))));
+    }
+
+    @Test
+    void aRightIsReleasedOnlyWithoutPaperOrReservations() throws Exception {
+        ReleaseRight release = new ReleaseRight(child, 0);
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(clerk, release));
+        AccountId coupon = coupon("coupon", 100);
+        assertReverts(new MoneyUnderWay(), () -> order(release));
+        order(new BlockCard(coupon));
+        PaymentId reservation = reserve(100);
+        assertReverts(new MoneyUnderWay(), () -> order(release));
+        instruct(phone, new Withdraw(reservation));
+        assertReverts(new MoneyUnderWay(), () -> order(new ReleaseRight(child, 1)));
+
+        order(release);
+        assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(100));
     }
 }

@@ -181,9 +181,10 @@ abstract class TownBench {
         return bench.sign(key, new Possession(right, medium, nextNumber(), soon()));
     }
 
-    /** A stranger relays what a key has signed. */
+    /** A stranger relays what a key has signed; the service, if it is an activation. */
     void instruct(AccountId key, Deed deed) throws ContractRevert {
-        bench.call(stranger, new Relay(bench.sign(key, new Instruction(deed, nextNumber(), soon()))));
+        AccountId sender = deed instanceof Activate ? clerk : stranger;
+        bench.call(sender, new Relay(bench.sign(key, new Instruction(deed, nextNumber(), soon()))));
     }
 
     AccountId coupon(String name, long cents) throws ContractRevert {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.PrintedCode;
@@ -16,6 +17,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
@@ -30,6 +32,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.holder.HolderOperations;
+import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
 import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
 import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
 import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
@@ -37,6 +40,7 @@ import org.tallystick.examples.municipality.holder.HolderOperations.OwnFamily;
 import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
 import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
 import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.holder.SealedLetter;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
@@ -74,8 +78,8 @@ public final class Phone {
     /** The same on a phone with a given recovery code. */
     public static Phone activate(MadeUpTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
-        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.client.account()));
-        phone.link();
+        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.client.account(), SealedLetter.seal(letter, recoveryCode)));
+        phone.link(() -> letter);
         return phone;
     }
 
@@ -96,12 +100,21 @@ public final class Phone {
 
     /** Links the rights that have no key yet, as the page does whenever it is opened. */
     public void link() {
+        link(this::letter);
+    }
+
+    private PrintedCode letter() {
+        return client.call(new LetterStanding()).sealedLetter().flatMap(sealed -> SealedLetter.open(sealed, recoveryCode)).orElseThrow();
+    }
+
+    private void link(Supplier<PrintedCode> letter) {
         List<Signed<Possession>> possessions = openRights().stream()
                 .filter(right -> right.card().isEmpty() && !right.hasEnded())
                 .map(right -> possession(right.id()))
                 .toList();
         if (!possessions.isEmpty()) {
-            client.call(new LinkRights(possessions));
+            PrivateKey key = LetterKeys.signInKey(letter.get());
+            client.call(new LinkRights(possessions.stream().map(phone -> sign(key, instruction(new Activate(phone)))).toList()));
         }
     }
 
@@ -127,7 +140,7 @@ public final class Phone {
         Phone next = new Phone(town, PrintedCode.random(HolderOperations.RECOVERY_KIND));
         List<OwnRight> linked =
                 openRights().stream().filter(right -> right.card().isPresent()).toList();
-        client.call(new MovePhone(next.client.account()));
+        client.call(new MovePhone(next.client.account(), SealedLetter.seal(letter(), next.recoveryCode)));
         next.link();
         next.client.call(new RelayDeeds(linked.stream()
                 .map(right -> instruct(right.id(), new Move(next.possession(right.id()))))
@@ -137,7 +150,11 @@ public final class Phone {
 
     /** Signs a deed with the key of a right. */
     public Signed<Instruction> instruct(AccountId right, Deed deed) {
-        return sign(right, new Instruction(deed, Secrets.random().word(0) & Long.MAX_VALUE, end()));
+        return sign(keyOf(right), instruction(deed));
+    }
+
+    private Instruction instruction(Deed deed) {
+        return new Instruction(deed, Secrets.random().word(0) & Long.MAX_VALUE, end());
     }
 
     /** Asks back costs of today, with a photo of a bill that nobody has sent before. */
@@ -163,11 +180,10 @@ public final class Phone {
     }
 
     private Signed<Possession> possession(AccountId right) {
-        return sign(right, new Possession(right, Medium.PHONE, -1, end()));
+        return sign(keyOf(right), new Possession(right, Medium.PHONE, -1, end()));
     }
 
-    private <S extends Statement> Signed<S> sign(AccountId right, S statement) {
-        PrivateKey key = keyOf(right);
+    private <S extends Statement> Signed<S> sign(PrivateKey key, S statement) {
         Ledger ledger = town.ledger();
         return ledger.state()
                 .codec(Relay.class)

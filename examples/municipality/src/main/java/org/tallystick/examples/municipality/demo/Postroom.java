@@ -3,27 +3,51 @@ package org.tallystick.examples.municipality.demo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
-import org.tallystick.examples.municipality.letters.LetterOperations.CountDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.DueLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
-import org.tallystick.examples.municipality.letters.LetterOperations.PrepareDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.PreparedRuns;
+import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Does over HTTP what the officer's screens for letters do. The first officer prints, and the second approves and sends notices. */
 public final class Postroom {
     private Postroom() {}
 
-    /** Prints the letters of some households. */
-    public static List<DecisionLetter> print(MadeUpTown town, Hash... households) {
-        return open(town, town.carryOut(new PrepareLetters(List.of(households))));
+    /** The code that the first officer's browser makes for a letter. It follows from a made-up key, so that a start can be repeated. */
+    public static PrintedCode codeOf(MadeUpTown town, AccountId letter) {
+        return PrintedCode.of(LetterKeys.KIND, Sha256.hash(town.key("letters").sign(letter.hash().toArray())));
+    }
+
+    /** The wish to print a parent's letter with that code. */
+    public static LetterWish wish(MadeUpTown town, DueLetter due) {
+        return new LetterWish(due.household(), due.parent(), LetterKeys.accountOf(codeOf(town, due.letter())));
+    }
+
+    /** The operation that prints the letters of a household. */
+    public static PrepareLetters lettersOf(MadeUpTown town, Hash id, Household household) {
+        return new PrepareLetters(Stream.of(Parent.values())
+                .flatMap(parent -> household.guardian(parent).map(guardian -> new DueLetter(id, parent, guardian.letter())).stream())
+                .map(due -> wish(town, due))
+                .toList());
+    }
+
+    /** Prints the letters of a household. */
+    public static List<DecisionLetter> print(MadeUpTown town, Hash id) {
+        return send(town, lettersOf(town, id, Desk.household(town, id)));
     }
 
     /** Prints all letters that are due. */
@@ -31,9 +55,9 @@ public final class Postroom {
         List<DecisionLetter> letters = new ArrayList<>();
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
-            DueLetters due = town.officer(0).call(new CountDueLetters(after.get()));
-            if (due.count() > 0) {
-                letters.addAll(open(town, town.carryOut(new PrepareDueLetters(after.get()))));
+            DueLetters due = town.officer(0).call(new FindDueLetters(after.get()));
+            if (!due.letters().isEmpty()) {
+                letters.addAll(send(town, new PrepareLetters(due.letters().stream().map(one -> wish(town, one)).toList())));
             }
             after = due.next();
         }
@@ -43,21 +67,14 @@ public final class Postroom {
     /** Blocks a parent's phone, and prints a new letter. Returns its code. */
     public static PrintedCode replace(MadeUpTown town, Hash household, Parent parent) {
         town.officer(0).call(new BlockLetter(household, parent));
-        return codeOf(
-                open(town, town.carryOut(new ReplaceLetter(household, parent))).get(0));
+        PrintedCode code = PrintedCode.random(LetterKeys.KIND);
+        send(town, new ReplaceLetter(household, parent, LetterKeys.accountOf(code)));
+        return code;
     }
 
-    /** The code of a letter that has one. */
-    public static PrintedCode codeOf(DecisionLetter letter) {
-        return letter.code().flatMap(PrintedCode::parse).orElseThrow();
-    }
-
-    private static List<DecisionLetter> open(MadeUpTown town, PreparedRuns prepared) {
-        List<DecisionLetter> letters = new ArrayList<>();
-        for (Hash run : prepared.runs()) {
-            letters.addAll(town.officer(0).call(new OpenLetters(run)));
-            town.officer(1).call(new OpenNotices(run));
-        }
-        return letters;
+    private static List<DecisionLetter> send(MadeUpTown town, Operation.Write<PreparedLetters> operation) {
+        PreparedLetters prepared = town.carryOut(operation);
+        prepared.runs().forEach(run -> town.officer(1).call(new OpenNotices(run)));
+        return prepared.letters();
     }
 }

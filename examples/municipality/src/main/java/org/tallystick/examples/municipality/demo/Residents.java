@@ -2,13 +2,10 @@ package org.tallystick.examples.municipality.demo;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.Application;
 import org.tallystick.application.PrintedCode;
-import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
@@ -28,8 +25,17 @@ public final class Residents {
 
     private Residents() {}
 
-    /** Two officers add a household, whose child of 8 gets what each scheme offers at an income of 100%. */
+    /** Two officers add a household, whose child of 8 gets what each scheme offers at an income of 100%, and print its letter. */
     public static Resident household(MadeUpTown town, Scheme... schemes) {
+        Resident resident = unprinted(town, schemes);
+        if (!resident.household().rights().isEmpty()) {
+            town.carryOut(Postroom.lettersOf(town, resident.id(), resident.household()));
+        }
+        return resident;
+    }
+
+    /** The same before its letter is printed. */
+    public static Resident unprinted(MadeUpTown town, Scheme... schemes) {
         String bsn = Desk.randomBsn();
         MemberForm child =
                 new MemberForm(Optional.empty(), bsn, "Sam Jansen", town.today().minusYears(8), Optional.empty());
@@ -41,12 +47,10 @@ public final class Residents {
         return resident(town, id);
     }
 
-    /** A household that exists, with the letter of its first parent. */
+    /** A household that exists, with the code that {@link Postroom} prints on its first parent's letter. */
     public static Resident resident(MadeUpTown town, Hash id) {
         Household household = Desk.household(town, id);
-        LetterKeys letters = new LetterKeys(
-                Secrets.of(town.signer(Application.SERVICE), town.ledger().chainId())::derive);
-        return new Resident(id, household, letters.code(household.parents().get(0)));
+        return new Resident(id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
     }
 
     /** Activates the parent's phone unless that is done, and returns its key for the child's right in a scheme. */

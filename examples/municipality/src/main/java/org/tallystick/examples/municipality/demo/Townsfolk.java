@@ -22,12 +22,14 @@ import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.holder.HolderOperations.CodeStanding;
+import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
 import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
-import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
@@ -37,6 +39,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.MyShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** Gives a new town some weeks of history, so that each role has something to see and to do. It can be repeated after a kill. */
 final class Townsfolk {
@@ -214,10 +217,18 @@ final class Townsfolk {
     private Optional<PrintedCode> unusedLetter() {
         return families.stream()
                 .flatMap(family -> town.officer(0).call(new FindFamilies(family.number())).stream())
-                .filter(found -> town.officer(0).call(new LettersOf(found.id())).stream()
-                        .limit(1)
-                        .anyMatch(letter -> letter.used().isEmpty() && !letter.isBlocked()))
-                .findFirst()
-                .map(found -> Residents.resident(town, found.id()).letter());
+                .map(found -> Residents.resident(town, found.id()).letter())
+                .filter(this::isUnused)
+                .findFirst();
+    }
+
+    /** A letter that a visitor has printed has a code that only that visitor knows. */
+    private boolean isUnused(PrintedCode code) {
+        try {
+            CodeStanding standing = town.client(LetterKeys.signInKey(code)).call(new LetterStanding());
+            return standing.used().isEmpty() && !standing.isBlocked();
+        } catch (OperationRejectedException unknown) {
+            return false;
+        }
     }
 }

@@ -144,7 +144,7 @@ final class FamilyComparison {
         List<Guardian> parents = new ArrayList<>(old.parents());
         if (!hasSameName(old)) {
             Guardian head = parents.get(0);
-            parents.set(0, new Guardian(first.parent(), head.address(), head.salt(), head.letter()));
+            parents.set(0, new Guardian(first.parent(), head.address(), head.letter()));
         }
         Household next = new Household(
                 old.clientNumber(),

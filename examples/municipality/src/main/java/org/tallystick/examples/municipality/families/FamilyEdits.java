@@ -18,6 +18,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
@@ -40,7 +41,7 @@ import org.tallystick.model.Hash;
 /** Prepares the orders that found and change families, and that move their members. */
 record FamilyEdits(Town town, FamilyOrders orders) {
     private FamilyForms forms() {
-        return new FamilyForms(town.letters()::guardian, town.today());
+        return new FamilyForms(Guardian::of, town.today());
     }
 
     PreparedFamily create(NewFamily wish, WriteRequest request) {
@@ -133,19 +134,21 @@ record FamilyEdits(Town town, FamilyOrders orders) {
     /**
      * Adds the calls that end the letters which no longer open a member's rights, and those that issue the new ones. Letters end for
      * the rights of past years too, since any active phone key identifies a parent. So an order ends them before it adopts anything.
+     * A letter that is printed while the order waits ends too.
      */
     private void changeLetters(Place before, Place after, List<Call<?>> ends, List<Call<?>> letters) {
         for (Parent parent : Parent.values()) {
             Optional<Guardian> next = after.opener(parent);
-            if (next.map(Guardian::salt).equals(before.opener(parent).map(Guardian::salt))) {
+            if (next.map(Guardian::letter).equals(before.opener(parent).map(Guardian::letter))) {
                 continue;
             }
             issued(before.member()).forEach((id, right) -> {
-                if (town.kit().query(new LetterOf(id, parent)).isPresent()) {
+                boolean isRunning = !town.schemes().get(right.scheme()).hasEnded();
+                if (town.kit().query(new LetterOf(id, parent)).isPresent() || (isRunning && before.opener(parent).isPresent())) {
                     ends.add(new RevokeLetter(id, parent));
                 }
-                if (next.isPresent() && !town.schemes().get(right.scheme()).hasEnded()) {
-                    letters.add(new IssueLetter(id, parent, town.letters().accountFor(next.get(), id)));
+                if (isRunning) {
+                    next.flatMap(town.letters()::codeOf).ifPresent(code -> letters.add(new IssueLetter(id, parent, code)));
                 }
             });
         }
@@ -176,12 +179,18 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         RightLists lists = new RightLists(town);
         List<Call<?>> ends = new ArrayList<>();
         List<Call<?>> letters = new ArrayList<>();
+        Map<AccountId, Call<?>> releases = new LinkedHashMap<>();
         issued(was).forEach((id, right) -> {
             // A bill is paid to the account of the family that has the right at that time.
             Operation.require(!lists.isMoneyUnderWay(id, right), "MoneyUnderWay");
             ends.addAll(lists.allPaperBlocks(id));
+            if (!town.schemes().get(right.scheme()).hasEnded()) {
+                releases.put(id, new ReleaseRight(id, right.claims()));
+            }
         });
         changeLetters(new Place(from.value(), was), new Place(joined, moved), ends, letters);
+        // These end with the move itself, which fails if paper or a claim has come while the order waited.
+        ends.removeIf(call -> call instanceof RevokeLetter revoke && releases.containsKey(revoke.right()));
 
         Dossiers dossiers = town.dossiers();
         List<Version<Household>> drafts = request.draftAll(List.of(from.revise(left), to.revise(joined)));
@@ -191,7 +200,8 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             steps.addAll(HouseholdSteps.chain(Step.of(unmoved, dossiers.whileCurrent(to)), unmoved, ends));
         }
         Step both = dossiers.adoption(drafts.get(0)).and(dossiers.adoption(drafts.get(1)));
-        steps.addAll(HouseholdSteps.chain(both, dossiers.whileCurrent(drafts.get(1)), letters));
+        Step moving = releases.isEmpty() ? both : both.and(new Step(List.copyOf(releases.values())));
+        steps.addAll(HouseholdSteps.chain(moving, dossiers.whileCurrent(drafts.get(1)), letters));
         return request.prepare(orders.moving, steps);
     }
 }

@@ -83,7 +83,7 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
         String name = need(PersonalDetails.name(form.name()), "BadName");
         Optional<Address> address = form.address().isBlank() ? Optional.empty() : Optional.of(address(form.address()));
         return before.filter(unused -> !form.isOtherPerson())
-                .map(old -> new Guardian(name, address, old.salt(), old.letter()))
+                .map(old -> new Guardian(name, address, old.letter()))
                 .orElseGet(() -> newGuardian.apply(name, address));
     }
 

@@ -130,8 +130,8 @@ final class ListUndo {
         }
         boolean hadOtherLetter = before.filter(old -> !old.parents()
                         .get(0)
-                        .salt()
-                        .equals(listed.parents().get(0).salt()))
+                        .letter()
+                        .equals(listed.parents().get(0).letter()))
                 .isPresent();
         return (hadOtherLetter ? listed : before.orElse(listed)).withMembers(List.copyOf(members));
     }

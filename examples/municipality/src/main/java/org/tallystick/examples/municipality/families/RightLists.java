@@ -23,6 +23,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.FamilyOperations.GrantView;
 import org.tallystick.examples.municipality.families.FamilyOperations.PaymentView;
@@ -129,7 +130,7 @@ record RightLists(Town town) {
     Optional<Instant> lastUse(AccountId right) {
         return Stream.of(
                         "select max(block_time) from ledger_entitlement_put_on_paper_events where right_ = ?",
-                        "select max(block_time) from ledger_entitlement_letter_issued_events where right_ = ?",
+                        "select max(e.block_time) from ledger_entitlement_letter_issued_events e where e.right_ = ? and " + LetterKeys.IS_FURTHER_LETTER,
                         "select max(block_time) from ledger_entitlement_paid_out_events where id_payee_account = ?",
                         "select max(sale_at) from ledger_entitlement_payments where sale_right = ? and booking <> 'CANCELLED'")
                 .flatMap(sql ->

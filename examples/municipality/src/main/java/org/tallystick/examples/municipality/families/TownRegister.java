@@ -92,6 +92,6 @@ final class TownRegister implements Register {
 
     @Override
     public Guardian guardian(String name) {
-        return town.letters().guardian(name, Optional.empty());
+        return Guardian.of(name, Optional.empty());
     }
 }

@@ -1,17 +1,13 @@
 package org.tallystick.examples.municipality.holder;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.tallystick.api.Ledger;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
@@ -23,7 +19,6 @@ import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Handset.Passkey;
 import org.tallystick.examples.municipality.Handset.Tenure;
@@ -48,27 +43,27 @@ record Activation(Town town, Handsets handsets) {
     /** Each new passkey is a version that is kept for years, and that an erasure must name. */
     private static final int MAX_VERSIONS = 4 * MAX_PHONES;
 
-    private static final Duration VALIDITY = Duration.ofMinutes(5);
 
     void useLetter(UseLetter use, WriteRequest request) {
         Addressee addressee =
-                town.households().byLetter(request.caller()).orElseThrow(() -> Operation.refusal("UnknownCode"));
+                new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.refusal("UnknownCode"));
         handOver(
                 addressee,
                 use.phone(),
+ use.sealedLetter(),
                 request,
                 handset -> Operation.require(handset.phones().isEmpty(), "UsedLetter"));
-        new Printings(town).noteUse(request.caller(), request);
+        new Printings(town).noteUse(addressee.guardian().letter(), request);
     }
 
     void move(MovePhone move, WriteRequest request) {
-        handOver(bearerOf(request.caller()), move.phone(), request, handset -> {
+        handOver(bearerOf(request.caller()), move.phone(), move.sealedLetter(), request, handset -> {
             Operation.require(handset.isAt(request.caller()), "OldCode");
             Operation.require(handset.phones().size() < MAX_PHONES, "TooManyPhones");
         });
     }
 
-    private void handOver(Addressee addressee, AccountId phone, WriteRequest request, Consumer<Handset> check) {
+    private void handOver(Addressee addressee, AccountId phone, Bytes sealedLetter, WriteRequest request, Consumer<Handset> check) {
         if (handsets.stateOf(addressee).isAt(phone)) {
             return;
         }
@@ -77,42 +72,35 @@ record Activation(Town town, Handsets handsets) {
             Operation.require(!handset.isBlocked(), "BlockedLetter");
             check.accept(handset);
             Operation.require(handsets.byAnyCode(phone).isEmpty(), "PhoneInUse");
-            return handset.on(phone, town.kit().now());
+            return handset.on(phone, sealedLetter, town.kit().now());
         }));
     }
 
-    /** The letter's key for a right signs only here: for the phone that has the letter, while it has it. */
+    /** The contract takes an activation only from the service, which sends it only here: for the phone that has the letter, while it has it. */
     void link(LinkRights link, WriteRequest request) {
         Addressee addressee = town.holder(request);
         Version<Handset> handset = handsets.of(addressee.guardian().letter())
                 .filter(version -> version.value().isAt(request.caller()))
                 .orElseThrow(() -> Operation.refusal("NotAllowed"));
         List<Call<?>> calls = new ArrayList<>();
-        for (Signed<Possession> key : link.keys()) {
+        for (Signed<Instruction> activation : link.activations()) {
+            if (!(activation.statement().deed() instanceof Activate activate)) {
+                throw Operation.refusal("NotAllowed");
+            }
+            Signed<Possession> key = activate.phone();
             AccountId right = key.statement().right();
             Operation.require(addressee.rights().contains(right), "NoRight");
             Letter letter = handsets.letterOf(addressee, right).orElseThrow(() -> Operation.refusal("NoRight"));
             if (!letter.phone().equals(Optional.of(key.signer()))) {
                 Operation.require(letter.phone().isEmpty(), "UsedLetter");
-                calls.add(activation(addressee, key));
+                Operation.require(letter.key().equals(activation.signer()), "UnknownCode");
+                calls.add(new Relay(activation));
             }
         }
         if (!calls.isEmpty()) {
             calls.add(town.dossiers().whileCurrent(handset));
             request.callTogether(calls);
         }
-    }
-
-    private Relay activation(Addressee addressee, Signed<Possession> phone) {
-        PrivateKey key =
-                town.letters().keyFor(addressee.guardian(), phone.statement().right());
-        long number = Secrets.random().word(0) & Long.MAX_VALUE;
-        Instruction instruction =
-                new Instruction(new Activate(phone), number, town.kit().now().plus(VALIDITY));
-        Ledger ledger = town.kit().ledger();
-        return new Relay(ledger.state()
-                .codec(Relay.class)
-                .sign(ledger.chainId(), instruction, AccountCodec.idOf(key.publicKey()), key));
     }
 
     /** A parent cannot end the other parent's phone here. */
@@ -157,7 +145,7 @@ record Activation(Town town, Handsets handsets) {
     CodeStanding standing(AccountId key) {
         Handset handset = handsets.stateOf(bearerOf(key));
         Optional<Instant> used = handset.phones().stream().map(Tenure::since).reduce((earlier, later) -> later);
-        return new CodeStanding(used, handset.isAt(key), handset.isBlocked());
+        return new CodeStanding(used, handset.isAt(key), handset.isBlocked(), handset.sealedLetter().filter(sealed -> handset.isAt(key)));
     }
 
     void reportTakeover(WriteRequest request) {

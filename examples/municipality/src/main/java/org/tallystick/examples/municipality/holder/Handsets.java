@@ -11,6 +11,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -36,8 +37,8 @@ public record Handsets(Town town) {
 
     /** The parent whose letter has this key, or has ever been on the phone with this key. */
     public Optional<Addressee> byAnyCode(AccountId key) {
-        return town.households()
-                .byLetter(key)
+        return new Printings(town)
+                .addresseeOf(key)
                 .or(() -> town.dossiers().lookup(Handset.BY_PHONE, key).stream()
                         .flatMap(handset ->
                                 town.households().byLetter(handset.value().letter()).stream())

@@ -12,7 +12,6 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
@@ -20,6 +19,7 @@ import org.tallystick.examples.municipality.Handset.Passkey;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
@@ -30,15 +30,15 @@ public final class HolderOperations {
     /** The first character of a recovery code. */
     public static final char RECOVERY_KIND = 'R';
 
-    /** Gives a letter to the phone with this key, once. The letter's key asks. */
-    public record UseLetter(AccountId phone) implements Operation.Write<Void> {}
+    /** Gives a letter to the phone with this key, once. The letter's key asks, and leaves a {@link SealedLetter}. */
+    public record UseLetter(AccountId phone, @MaxBytes(20) Bytes sealedLetter) implements Operation.Write<Void> {}
 
-    /** Makes keys of the phone that asks the cards of rights that have none yet. */
-    public record LinkRights(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Possession>> keys)
+    /** Has the town send an {@code Activate} of the letter's key for rights that have no card yet. The phone that has the letter asks. */
+    public record LinkRights(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> activations)
             implements Operation.Write<Void> {}
 
     /** Hands the letter on to the phone with this key, which then relays a {@code Move} for each right. The old phone's key asks. */
-    public record MovePhone(AccountId phone) implements Operation.Write<Void> {}
+    public record MovePhone(AccountId phone, @MaxBytes(20) Bytes sealedLetter) implements Operation.Write<Void> {}
 
     /** Has the town send what keys of the caller's rights have signed, all or none. Claims have their own operation. */
     public record RelayDeeds(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> instructions)
@@ -58,8 +58,9 @@ public final class HolderOperations {
      *
      * @param used when the letter last went to a phone
      * @param isOwn whether the caller is the phone that works
+     * @param sealedLetter only for that phone
      */
-    public record CodeStanding(Optional<Instant> used, boolean isOwn, boolean isBlocked) {}
+    public record CodeStanding(Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
 
     /** Blocks the letter and its phone at once, and opens a complaint. The same keys ask as for {@link LetterStanding}. */
     public record ReportTakeover() implements Operation.Write<Void> {}

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -65,7 +67,7 @@ record Decisions(Town town) {
         return rights;
     }
 
-    /** Empty if there is nothing to announce, or the letter is blocked. */
+    /** Empty if there is nothing to announce, or the letter is blocked. It has no code yet. */
     Optional<Envelope> envelopeFor(Addressee addressee) {
         Handset handset = new Handsets(town).stateOf(addressee);
         if (handset.isBlocked()
@@ -88,15 +90,24 @@ record Decisions(Town town) {
                 addressee.household().id(),
                 handset.letter(),
                 decision,
-                handset.phones().isEmpty()));
+                Optional.empty()));
     }
 
-    DecisionLetter letterTo(Addressee addressee, LocalDate date, boolean withCode) {
+    /** The parent's rights in schemes that have not ended, and for which the ledger does not have this code. */
+    List<AccountId> unopened(Addressee addressee, AccountId code) {
+        return addressee.rights().stream()
+                .filter(id -> !town.kit().query(new LetterOf(id, addressee.parent())).map(Letter::key).equals(Optional.of(code)))
+                .filter(id -> town.kit().query(new RightOf(id)).filter(right -> !town.schemes().get(right.scheme()).hasEnded()).isPresent())
+                .toList();
+    }
+
+    DecisionLetter letterTo(Addressee addressee, LocalDate date, boolean hasCode) {
         Household household = addressee.household().value();
         Guardian guardian = addressee.guardian();
         return new DecisionLetter(
                 addressee.household().id(),
                 addressee.parent(),
+ guardian.letter(),
                 household.clientNumber(),
                 guardian.name(),
                 guardian.address().orElse(household.address()),
@@ -104,6 +115,6 @@ record Decisions(Town town) {
                 date.plusWeeks(WEEKS_TO_OBJECT),
                 household.income(),
                 rightsOf(addressee),
-                withCode ? Optional.of(town.letters().code(guardian).text()) : Optional.empty());
+                hasCode);
     }
 }

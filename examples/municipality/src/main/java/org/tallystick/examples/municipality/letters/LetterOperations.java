@@ -11,51 +11,54 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Offer;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
- * What officers do with letters. A code is money, so printing is an order, only its preparer sees the codes, and another officer
- * tells the family by a separate notice that the letter was sent.
+ * What officers do with letters. A code is money. The browser that prints makes it, and sends only its account; it works once a
+ * colleague has approved; and another officer tells the family by a separate notice that the letter was sent.
  */
 public final class LetterOperations {
-    /** Counts the parents whose present rights no letter has announced; of the first 250 households after a position, from 0. */
-    public record CountDueLetters(long after) implements Operation.Read<DueLetters> {}
+    /** Finds the parents whose present rights no letter has announced or opened; of 250 households after a position, from 0. */
+    public record FindDueLetters(long after) implements Operation.Read<DueLetters> {}
 
-    /** How many are due, and where to continue. */
-    public record DueLetters(int count, Optional<Long> next) {}
+    /** Some that are due, and where to continue. */
+    public record DueLetters(List<DueLetter> letters, Optional<Long> next) {}
 
-    /** Prepares the printing of the letters that {@link CountDueLetters} counts. */
-    public record PrepareDueLetters(long after) implements Operation.Write<PreparedRuns> {}
+    /** A parent, with the id of the present letter. */
+    public record DueLetter(Hash household, Parent parent, AccountId letter) {}
 
-    /** Prepares the printing of the letters of some households, whether or not they were printed before. */
-    public record PrepareLetters(@MaxItems(1_000) List<Hash> households) implements Operation.Write<PreparedRuns> {}
+    /** A parent's letter, with the account of a new code. That is used only if the letter has none yet. */
+    public record LetterWish(Hash household, Parent parent, AccountId code) {}
 
-    /** Prepares a new code for a parent, and its printing. Once approved, the old letter and phone stop working. */
-    public record ReplaceLetter(Hash household, Parent parent) implements Operation.Write<PreparedRuns> {}
+    /** Prepares letters, whether or not they are due. Leaves out those that are blocked, or have nothing to announce. */
+    public record PrepareLetters(@MaxItems(500) List<LetterWish> letters) implements Operation.Write<PreparedLetters> {}
 
-    /** The runs of at most 100 letters that the caller can open once the order is approved. */
-    public record PreparedRuns(List<Hash> runs, Draft order) {}
+    /** Prepares a letter with a new code for a parent. Once approved, the old letter and phone stop working. */
+    public record ReplaceLetter(Hash household, Parent parent, AccountId code) implements Operation.Write<PreparedLetters> {}
+
+    /** The letters to print now, and the runs that the order adopts. */
+    public record PreparedLetters(List<DecisionLetter> letters, List<Hash> runs, Draft order) {}
 
     /** Ends a parent's letter and phone at once. */
     public record BlockLetter(Hash household, Parent parent) implements Operation.Write<Void> {}
 
-    /** Shows the letters of a run to its printer: within 21 days, and for one day from the first time. */
-    public record OpenLetters(Hash run) implements Operation.Write<List<DecisionLetter>> {}
-
-    /** Shows the notices of an opened run to an officer who has not seen its codes. */
+    /** Shows the notices of an approved run to an officer who has not seen its codes. */
     public record OpenNotices(Hash run) implements Operation.Write<List<DecisionLetter>> {}
 
     /**
      * All that a letter says.
      *
+     * @param letter its id
      * @param date of the decision, from which the six weeks for objections count
      * @param income in percent of the social assistance norm
-     * @param code only for the printer, and only while it is unused
+     * @param hasCode whether the code of the wish belongs on it
      */
     public record DecisionLetter(
             Hash household,
             Parent parent,
+ AccountId letter,
             String clientNumber,
             String name,
             Address address,
@@ -63,7 +66,7 @@ public final class LetterOperations {
             LocalDate lastDayToObject,
             int income,
             List<AnnouncedRight> rights,
-            Optional<String> code) {}
+            boolean hasCode) {}
 
     /** What one person gets in one scheme. */
     public record AnnouncedRight(String member, Offer offer, Quantity granted, LocalDate first, LocalDate last) {}
@@ -78,18 +81,15 @@ public final class LetterOperations {
      * Who has seen which codes.
      *
      * @param seen the households whose codes the printer has seen
-     * @param mayOpen whether the caller can open the letters now
      * @param mayNotify whether the caller can open the notices
      */
     public record RunView(
             Hash run,
-            Instant prepared,
+            Instant printed,
             Staff printer,
             int letters,
-            Optional<Instant> opened,
             List<SeenCode> seen,
             Optional<Staff> notifier,
-            boolean mayOpen,
             boolean mayNotify) {}
 
     /**

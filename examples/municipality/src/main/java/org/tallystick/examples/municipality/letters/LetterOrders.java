@@ -3,10 +3,14 @@ package org.tallystick.examples.municipality.letters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
@@ -17,16 +21,21 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.DueLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.PrepareDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.PreparedRuns;
+import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.model.AccountId;
@@ -38,6 +47,12 @@ final class LetterOrders {
 
     /** Each takes some forty queries, and a request must end well within the gateway's timeout on a busy machine too. */
     private static final int HOUSEHOLDS_A_REQUEST = 250;
+
+    /** With two parents each, and their guards, these fit one step. */
+    private static final int RIGHTS_A_STEP = 8;
+
+    /** A letter to print, with the rights that its order opens for the parent's code. */
+    private record Mail(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {}
 
     private final Town town;
     private final Decisions decisions;
@@ -55,82 +70,115 @@ final class LetterOrders {
         return List.of(printing, replacing);
     }
 
-    DueLetters countDue(long after) {
+    DueLetters due(long after) {
         Page<Household> page = town.dossiers().all(Household.class, after, HOUSEHOLDS_A_REQUEST);
-        return new DueLetters(dueOf(page).size(), page.next());
-    }
-
-    PreparedRuns prepareDue(PrepareDueLetters wish, WriteRequest request) {
-        return prepareRuns(
-                printing,
-                List.of(),
-                dueOf(town.dossiers().all(Household.class, wish.after(), HOUSEHOLDS_A_REQUEST)),
-                request);
-    }
-
-    private List<Envelope> dueOf(Page<Household> page) {
-        Set<Envelope> awaited = town.kit().orders().open(printing).stream()
+        Set<Hash> awaited = town.kit().orders().open(printing).stream()
                 .flatMap(order -> envelopesOf(order).stream())
+                .map(Envelope::decision)
                 .collect(Collectors.toSet());
-        return envelopesFor(page.versions()).stream()
-                .filter(envelope -> !awaited.contains(envelope) && !printings.isAnnounced(envelope))
-                .toList();
-    }
-
-    PreparedRuns prepare(PrepareLetters wish, WriteRequest request) {
-        List<Version<Household>> households = wish.households().stream()
-                .distinct()
-                .map(id -> town.dossiers().get(id, Household.class))
-                .toList();
-        return prepareRuns(printing, List.of(), envelopesFor(households), request);
-    }
-
-    private List<Envelope> envelopesFor(List<Version<Household>> households) {
-        return households.stream()
+        List<DueLetter> letters = page.versions().stream()
                 .flatMap(Decisions::addressees)
-                .flatMap(addressee -> decisions.envelopeFor(addressee).stream())
+                .filter(addressee -> isDue(addressee, awaited))
+                .map(addressee -> new DueLetter(addressee.household().id(), addressee.parent(), addressee.guardian().letter()))
                 .toList();
+        return new DueLetters(letters, page.next());
+    }
+
+    /** A right stays unopened if its household changed while the letter waited for approval. */
+    private boolean isDue(Addressee addressee, Set<Hash> awaited) {
+        return decisions
+                .envelopeFor(addressee)
+                .filter(envelope -> !awaited.contains(envelope.decision()))
+                .filter(envelope -> !printings.isAnnounced(envelope)
+                        || printings.codeOf(envelope.letter()).map(code -> !decisions.unopened(addressee, code).isEmpty()).orElse(true))
+                .isPresent();
+    }
+
+    PreparedLetters prepare(PrepareLetters wishes, WriteRequest request) {
+        Set<AccountId> named = new HashSet<>();
+        List<Mail> mails = new ArrayList<>();
+        for (LetterWish wish : wishes.letters()) {
+            Addressee addressee = decisions.addressee(wish.household(), wish.parent());
+            Operation.require(named.add(addressee.guardian().letter()) && named.add(wish.code()), "AlreadyInUse");
+            decisions.envelopeFor(addressee).ifPresent(envelope -> {
+                Optional<AccountId> earlier = printings.codeOf(envelope.letter());
+                AccountId code = earlier.orElse(wish.code());
+                List<IssueLetter> openings = openings(decisions.unopened(addressee, code), wish.parent(), code);
+                mails.add(new Mail(addressee, earlier.isPresent() ? envelope : withCode(envelope, code), openings));
+            });
+        }
+        return prepareRuns(printing, Optional.empty(), mails, request);
+    }
+
+    private Envelope withCode(Envelope envelope, AccountId code) {
+        Operation.require(new Handsets(town).byAnyCode(code).isEmpty(), "AlreadyInUse");
+        return new Envelope(envelope.household(), envelope.letter(), envelope.decision(), Optional.of(code));
+    }
+
+    private static List<IssueLetter> openings(List<AccountId> rights, Parent parent, AccountId code) {
+        return rights.stream().map(right -> new IssueLetter(right, parent, code)).toList();
     }
 
     /** Every right gets the new letter, also one that has ended, so that no key of the old phone signs in. */
-    PreparedRuns replace(ReplaceLetter wish, WriteRequest request) {
+    PreparedLetters replace(ReplaceLetter wish, WriteRequest request) {
         Addressee old = decisions.addressee(wish.household(), wish.parent());
         Operation.require(!town.households().isBeingErased(old.household()), "BeingErased");
         Operation.require(!decisions.rightsOf(old).isEmpty(), "NoLetters");
-        Guardian guardian =
-                town.letters().guardian(old.guardian().name(), old.guardian().address());
         List<Guardian> parents = new ArrayList<>(old.household().value().parents());
-        parents.set(wish.parent().ordinal(), guardian);
+        parents.set(wish.parent().ordinal(), Guardian.of(old.guardian().name(), old.guardian().address()));
         Version<Household> draft =
                 request.draft(old.household().revise(old.household().value().withParents(parents)));
-        List<Step> steps = new ArrayList<>(List.of(town.dossiers().adoption(draft)));
-        for (AccountId right : old.rights()) {
-            if (town.kit().query(new RightOf(right)).isPresent()) {
-                IssueLetter issue =
-                        new IssueLetter(right, wish.parent(), town.letters().accountFor(guardian, right));
-                steps.add(Step.of(town.dossiers().whileCurrent(draft), issue));
-            }
-        }
-        return prepareRuns(
-                replacing,
-                steps,
-                decisions.envelopeFor(new Addressee(draft, wish.parent())).stream()
-                        .toList(),
-                request);
+        Addressee next = new Addressee(draft, wish.parent());
+        List<AccountId> issued = old.rights().stream()
+                .filter(right -> town.kit().query(new RightOf(right)).isPresent())
+                .toList();
+        List<Mail> mails = decisions.envelopeFor(next).stream()
+                .map(envelope -> new Mail(next, withCode(envelope, wish.code()), openings(issued, wish.parent(), wish.code())))
+                .toList();
+        return prepareRuns(replacing, Optional.of(town.dossiers().adoption(draft)), mails, request);
     }
 
-    private PreparedRuns prepareRuns(OrderKind kind, List<Step> first, List<Envelope> envelopes, WriteRequest request) {
-        Operation.require(!envelopes.isEmpty(), "NoLetters");
+    private PreparedLetters prepareRuns(OrderKind kind, Optional<Step> first, List<Mail> mails, WriteRequest request) {
+        Operation.require(!mails.isEmpty(), "NoLetters");
         Hash printer = request.staff().orElseThrow().person();
-        List<Edit<PrintRun>> edits = new ArrayList<>();
-        for (int from = 0; from < envelopes.size(); from += PrintRun.MAX_ENVELOPES) {
-            int to = Math.min(envelopes.size(), from + PrintRun.MAX_ENVELOPES);
-            edits.add(Edit.create(new PrintRun(printer, envelopes.subList(from, to))));
+        List<List<Mail>> piles = inParts(mails, PrintRun.MAX_ENVELOPES);
+        List<Version<PrintRun>> runs = request.draftAll(piles.stream()
+                .map(pile -> Edit.create(new PrintRun(printer, pile.stream().map(Mail::envelope).toList())))
+                .toList());
+        List<Step> steps = new ArrayList<>(first.stream().toList());
+        for (int i = 0; i < runs.size(); i++) {
+            steps.add(town.dossiers().adoption(runs.get(i)));
+            steps.addAll(openingSteps(runs.get(i), piles.get(i)));
         }
-        List<Version<PrintRun>> runs = request.draftAll(edits);
-        List<Step> steps = Stream.concat(first.stream(), runs.stream().map(town.dossiers()::adoption))
+        List<DecisionLetter> letters = mails.stream()
+                .map(mail -> decisions.letterTo(mail.addressee(), town.today(), mail.envelope().code().isPresent()))
                 .toList();
-        return new PreparedRuns(runs.stream().map(Version::id).toList(), request.prepare(kind, steps));
+        return new PreparedLetters(letters, runs.stream().map(Version::id).toList(), request.prepare(kind, steps));
+    }
+
+    /** Both parents of a right stand in one step, so that neither letter counts as a further one. */
+    private List<Step> openingSteps(Version<PrintRun> run, List<Mail> pile) {
+        Map<Hash, List<Mail>> byHousehold = pile.stream()
+                .collect(Collectors.groupingBy(mail -> mail.envelope().household(), LinkedHashMap::new, Collectors.toList()));
+        List<Step> steps = new ArrayList<>();
+        for (List<Mail> mails : byHousehold.values()) {
+            Step guards = Step.of(
+                    town.dossiers().whileCurrent(run),
+                    town.dossiers().whileCurrent(mails.get(0).addressee().household()));
+            Map<AccountId, List<IssueLetter>> byRight = mails.stream()
+                    .flatMap(mail -> mail.openings().stream())
+                    .collect(Collectors.groupingBy(IssueLetter::right, LinkedHashMap::new, Collectors.toList()));
+            for (List<List<IssueLetter>> part : inParts(List.copyOf(byRight.values()), RIGHTS_A_STEP)) {
+                steps.add(guards.and(new Step(part.stream().<Call<?>>flatMap(List::stream).toList())));
+            }
+        }
+        return steps;
+    }
+
+    private static <T> List<List<T>> inParts(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+                .toList();
     }
 
     private static List<Envelope> envelopesOf(Content order) {
@@ -141,17 +189,11 @@ final class LetterOrders {
 
     private List<Note> notesOfPrinting(Content order) {
         List<Envelope> envelopes = envelopesOf(order);
-        List<Envelope> withCode = envelopes.stream().filter(Envelope::hasCode).toList();
+        List<Envelope> withCode = envelopes.stream().filter(envelope -> envelope.code().isPresent()).toList();
         List<Note> notes =
                 new ArrayList<>(List.of(Note.of("PrintLetters", "count", envelopes.size(), "codes", withCode.size())));
         if (order.summary().state().hasEnded()) {
             return notes;
-        }
-        long again = withCode.stream()
-                .filter(envelope -> !printings.seenBy(envelope.letter()).isEmpty())
-                .count();
-        if (again > 0) {
-            notes.add(Note.warning("PrintedBefore", "count", (int) again));
         }
         long moved = withCode.stream()
                 .filter(envelope -> hasJustMoved(envelope.household()))

@@ -5,16 +5,14 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.holder.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
-import org.tallystick.examples.municipality.letters.LetterOperations.CountDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;
 import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
-import org.tallystick.examples.municipality.letters.LetterOperations.PrepareDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.letters.PrintRun.LetterUse;
-import org.tallystick.examples.municipality.letters.PrintRun.Printing;
+import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 
 /** Letters: what they say, who may print them, and who has. */
 public final class LettersPart {
@@ -23,7 +21,7 @@ public final class LettersPart {
     /** Registers the kinds and the list of runs at both nodes, and the officers' operations at the town's. */
     public static void install(Town town, Application.Definition application) {
         application.keep(PrintRun.KIND);
-        application.keep(Kind.of(Printing.class).listed());
+        application.keep(Kind.of(Notices.class).listed());
         application.keep(Kind.of(LetterUse.class).listed());
         Printings printings = new Printings(town);
         Decisions decisions = new Decisions(town);
@@ -33,8 +31,7 @@ public final class LettersPart {
         if (!town.isOperator()) {
             return;
         }
-        application.read(CountDueLetters.class, Town.OFFICERS, (count, request) -> orders.countDue(count.after()));
-        application.write(PrepareDueLetters.class, Town.OFFICERS, orders::prepareDue);
+        application.read(FindDueLetters.class, Town.OFFICERS, (find, request) -> orders.due(find.after()));
         application.write(PrepareLetters.class, Town.OFFICERS, orders::prepare);
         application.write(ReplaceLetter.class, Town.OFFICERS, orders::replace);
         application.act(
@@ -43,7 +40,6 @@ public final class LettersPart {
                 (block, request) ->
                         new Handsets(town).block(decisions.addressee(block.household(), block.parent()), request));
         PrintRoom room = new PrintRoom(town, decisions, printings);
-        application.write(OpenLetters.class, Town.OFFICERS, room::openLetters);
         application.write(OpenNotices.class, Town.OFFICERS, room::openNotices);
         application.read(LettersOf.class, Town.OFFICERS, (asked, request) -> room.lettersOf(asked.household()));
     }

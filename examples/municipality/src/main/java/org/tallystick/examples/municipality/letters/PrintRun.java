@@ -9,39 +9,44 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Letters that two officers have agreed to print. It holds no code and no name, and the auditor reads it.
+ * Letters that one officer has printed, and whose codes work since another has agreed. It holds no code and no name, and the auditor reads it.
  *
- * @param printer the pseudonym of the one officer who may see the codes
+ * @param printer the pseudonym of the one officer who has seen the codes
  */
 public record PrintRun(Hash printer, List<Envelope> envelopes) {
     /** The most that fit a dossier. */
-    static final int MAX_ENVELOPES = 100;
+    static final int MAX_ENVELOPES = 80;
 
     static final Index<PrintRun> BY_LETTER = Index.of(
             PrintRun.class,
             "letter",
             run -> run.envelopes().stream().map(Envelope::letter).toList());
 
+    /** A letter gets one code, for good. */
+    static final Index<PrintRun> BY_CODED_LETTER = Index.unique(
+            PrintRun.class, "coded-letter", run -> run.withCodes().stream().map(Envelope::letter).toList());
+
+    static final Index<PrintRun> BY_CODE = Index.unique(
+            PrintRun.class, "code", run -> run.envelopes().stream().flatMap(envelope -> envelope.code().stream()).toList());
     static final Kind<PrintRun> KIND =
-            Kind.of(PrintRun.class).listed().guarded().with(BY_LETTER);
+            Kind.of(PrintRun.class).listed().guarded().with(BY_LETTER).with(BY_CODED_LETTER).with(BY_CODE);
 
     /**
      * One letter.
      *
-     * @param letter the account that follows from its code
+     * @param letter its id
      * @param decision a keyed hash of the rights and amounts that it announces
-     * @param hasCode false for a parent who has a phone already
+     * @param code the account of its code; empty if the parent got that with an earlier decision
      */
-    public record Envelope(Hash household, AccountId letter, Hash decision, boolean hasCode) {}
+    public record Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {}
 
-    /**
-     * That the printer has seen the codes of a run. The auditor reads it.
-     *
-     * @param codes the accounts of the letters whose codes were shown
-     * @param notifier the other officer, who has printed the notices that these letters were sent
-     */
-    public record Printing(Instant at, List<AccountId> codes, Optional<Hash> notifier) {}
+    /** That another officer has printed the notices that the letters of a run were sent. The auditor reads it. */
+    public record Notices(Hash notifier) {}
 
     /** That a code has been used, filed for the auditor. */
     public record LetterUse(Instant at) {}
+
+    List<Envelope> withCodes() {
+        return envelopes.stream().filter(envelope -> envelope.code().isPresent()).toList();
+    }
 }

@@ -4,46 +4,62 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrintRuns;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
 import org.tallystick.examples.municipality.letters.LetterOperations.SeenCode;
 import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.examples.municipality.letters.PrintRun.LetterUse;
-import org.tallystick.examples.municipality.letters.PrintRun.Printing;
+import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Who has seen which codes, and when they were used. Works at the auditor's node too. Safe for use by several threads. */
 public record Printings(Town town) {
-    private static final Duration TO_OPEN = Duration.ofDays(21);
-    private static final Duration TO_OPEN_AGAIN = Duration.ofDays(1);
     private static final Duration FASTEST_POST = Duration.ofHours(12);
     private static final int PAGE = 20;
 
-    /** The officers who have seen the code of a letter. */
+    /** The officer who has seen the code of a letter, if it has one. */
     public List<Staff> seenBy(AccountId letter) {
-        return town.dossiers().lookup(PrintRun.BY_LETTER, letter).stream()
-                .filter(run -> of(run.id())
-                        .filter(printing -> printing.value().codes().contains(letter))
-                        .isPresent())
-                .map(run -> run.value().printer())
-                .distinct()
-                .map(this::staff)
+        return town.dossiers().lookup(PrintRun.BY_CODED_LETTER, letter).stream()
+                .map(run -> staff(run.value().printer()))
                 .toList();
     }
 
-    /** Files for the auditor that a code which an officer has seen is being used. Harmless to repeat. */
+    /** The account of a letter's code; empty until an order has adopted one. */
+    public Optional<AccountId> codeOf(AccountId letter) {
+        return codedIn(PrintRun.BY_CODED_LETTER, letter)
+                .filter(envelope -> envelope.letter().equals(letter))
+                .findFirst()
+                .flatMap(Envelope::code);
+    }
+
+    /** The parent whose present letter has a code with this account, whether or not it has been used. */
+    public Optional<Addressee> addresseeOf(AccountId code) {
+        return codedIn(PrintRun.BY_CODE, code)
+                .filter(envelope -> envelope.code().equals(Optional.of(code)))
+                .findFirst()
+                .flatMap(envelope -> town.households().byLetter(envelope.letter()));
+    }
+
+    private Stream<Envelope> codedIn(Index<PrintRun> index, AccountId value) {
+        return town.dossiers().lookup(index, value).stream().flatMap(run -> run.value().withCodes().stream());
+    }
+
+    /** Files for the auditor that a letter's code is being used. Harmless to repeat. */
     public void noteUse(AccountId letter, Clerk clerk) {
-        if (useOf(letter).isEmpty() && !seenBy(letter).isEmpty()) {
+        if (useOf(letter).isEmpty()) {
             clerk.file(Edit.create(idOfUse(letter), new LetterUse(town.kit().now())));
         }
     }
@@ -58,25 +74,17 @@ public record Printings(Town town) {
                         .orElse(""));
     }
 
-    static Hash idOf(Hash run) {
-        return Sha256.hash(Bytes.utf8("printing " + run.toHex()));
+    static Hash idOfNotices(Hash run) {
+        return Sha256.hash(Bytes.utf8("notices " + run.toHex()));
     }
 
-    Optional<Version<Printing>> of(Hash run) {
-        return town.dossiers().find(idOf(run), Printing.class);
+    Optional<Hash> notifierOf(Hash run) {
+        return town.dossiers().find(idOfNotices(run), Notices.class).map(notices -> notices.value().notifier());
     }
 
-    boolean isOpen(Version<PrintRun> run) {
-        Instant end = of(run.id())
-                .map(printing -> printing.value().at().plus(TO_OPEN_AGAIN))
-                .orElse(run.at().plus(TO_OPEN));
-        return town.kit().now().isBefore(end);
-    }
-
-    /** Whether a letter with this decision has been printed, or still can be. */
+    /** Whether a letter with this decision has been printed. */
     boolean isAnnounced(Envelope envelope) {
         return town.dossiers().lookup(PrintRun.BY_LETTER, envelope.letter()).stream()
-                .filter(run -> of(run.id()).isPresent() || isOpen(run))
                 .flatMap(run -> run.value().envelopes().stream())
                 .anyMatch(earlier -> earlier.decision().equals(envelope.decision()));
     }
@@ -89,22 +97,15 @@ public record Printings(Town town) {
     }
 
     private RunView view(Version<PrintRun> run, Optional<Hash> officer) {
-        Optional<Printing> printing = of(run.id()).map(Version::value);
-        List<SeenCode> seen = printing.stream()
-                .flatMap(known -> run.value().envelopes().stream()
-                        .filter(envelope -> known.codes().contains(envelope.letter()))
-                        .map(envelope -> seenCode(envelope, known.at())))
-                .toList();
+        List<SeenCode> seen = run.value().withCodes().stream().map(envelope -> seenCode(envelope, run.at())).toList();
         boolean isPrinter = officer.equals(Optional.of(run.value().printer()));
         return new RunView(
                 run.id(),
                 run.at(),
                 staff(run.value().printer()),
                 run.value().envelopes().size(),
-                printing.map(Printing::at),
                 seen,
-                printing.flatMap(Printing::notifier).map(this::staff),
-                isPrinter && isOpen(run),
+                notifierOf(run.id()).map(this::staff),
                 officer.isPresent() && !isPrinter && !seen.isEmpty());
     }
 

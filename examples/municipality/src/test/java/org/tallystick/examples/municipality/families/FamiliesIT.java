@@ -39,7 +39,9 @@ import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.Phone;
+import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -187,7 +189,14 @@ class FamiliesIT {
                 "M" + bsn, "Kade 1, 9999 AC Kerfstede", 100, List.of(new ParentForm("N. Nieuw", "", false)), List.of());
         Hash target = TOWN.carryOut(new NewFamily(empty, "", List.of())).id();
 
-        Draft order = TOWN.carryOut(new MoveMember(family.id(), child.bsn(), "m" + bsn, Optional.empty()));
+        MoveMember move = new MoveMember(family.id(), child.bsn(), "m" + bsn, Optional.empty());
+        Hash overtaken = TOWN.officer(0).prepare(move);
+        PaperDesk.coupons(TOWN, right, 1, Quantity.cents(5_000));
+        assertThat(TOWN.officer(1).approve(overtaken).failed()).as("paper has come since").isOne();
+        assertThat(Desk.family(TOWN, child.bsn()).id()).isEqualTo(family.id());
+        assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isPresent();
+
+        Draft order = TOWN.carryOut(move);
         assertThat(notes(order)).contains("families.moves", "families.lettersEnd");
         assertThat(view().members()).isEmpty();
         assertThat(ask(new CardOf(AccountCodec.idOf(phone.publicKey())))
@@ -195,6 +204,8 @@ class FamiliesIT {
                         .isActive())
                 .isFalse();
         assertThat(Desk.family(TOWN, child.bsn()).id()).isEqualTo(target);
+        assertThat(ask(new LetterOf(right, Parent.FIRST))).isEmpty();
+        Postroom.print(TOWN, target);
         assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isEmpty();
         refused("RecentlyUsed", new EraseFamily(family.id()));
     }

@@ -30,7 +30,6 @@ import org.tallystick.examples.municipality.families.ListOperations.Aspect;
 import org.tallystick.examples.municipality.families.ListOperations.ListChange;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.Register.Entitled;
-import org.tallystick.model.AccountId;
 
 class FamilyComparisonTest {
     private static final String ADULT = ZOE.replace("Zoë;999990019;14-3-2019;1", ";999990032;1-2-1950;");
@@ -70,7 +69,7 @@ class FamilyComparisonTest {
 
         @Override
         public Guardian guardian(String name) {
-            return new Guardian(name, Optional.empty(), Secrets.random(), new AccountId(Secrets.random()));
+            return Guardian.of(name, Optional.empty());
         }
     };
 

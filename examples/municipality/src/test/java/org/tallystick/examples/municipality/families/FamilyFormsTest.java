@@ -20,7 +20,6 @@ import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.model.AccountId;
 
 class FamilyFormsTest {
     private static final LocalDate BORN = LocalDate.of(2019, 3, 14);
@@ -28,7 +27,7 @@ class FamilyFormsTest {
     private static final ParentForm PARENT = new ParentForm("A. Bakker", "", false);
 
     private final FamilyForms forms = new FamilyForms(
-            (name, address) -> new Guardian(name, address, Secrets.random(), new AccountId(Secrets.random())),
+            Guardian::of,
             SampleLists.TODAY);
 
     private static MemberForm member(String bsn, LocalDate born, Optional<Parent> self) {

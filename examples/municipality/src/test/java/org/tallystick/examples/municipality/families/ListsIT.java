@@ -16,6 +16,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -114,6 +115,7 @@ class ListsIT {
         String other = line.replace(bsn, otherBsn).replace("Kim", "Tim");
         Hash order = upload(line + other).get(0);
         Resident spender = Residents.resident(TOWN, Desk.family(TOWN, number).id());
+        Postroom.print(TOWN, spender.id());
         Purchases.make(TOWN, spender, SCHEME, 1_250);
 
         UndoPreview undo = TOWN.officer(0).call(new PreviewUndo(order));

@@ -24,6 +24,8 @@ import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
 import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
@@ -61,14 +63,15 @@ import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
 import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
 import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
-import org.tallystick.examples.municipality.letters.LetterOperations.CountDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.PreparedRuns;
+import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
@@ -76,6 +79,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ListCompl
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Letters, activation and recovery, over HTTP. */
@@ -98,38 +102,52 @@ class HolderIT {
     }
 
     @Test
-    void oneOfficerAloneNeverSeesACode() {
-        Resident family = Residents.household(town, scheme);
-        PreparedRuns prepared = town.officer(0).call(new PrepareLetters(List.of(family.id())));
-        OpenLetters open = new OpenLetters(prepared.runs().get(0));
+    void aCodeWorksOnlyOnceAColleagueHasApprovedAndALetterGetsOneCode() {
+        Resident family = Residents.unprinted(town, scheme);
+        LetterOf onLedger = new LetterOf(family.right(scheme), Parent.FIRST);
+        PrintedCode lost = PrintedCode.random(LetterKeys.KIND);
+        PrepareLetters withLost = new PrepareLetters(List.of(new LetterWish(family.id(), Parent.FIRST, LetterKeys.accountOf(lost))));
+        Hash overtaken = town.officer(0).submit(town.officer(0).call(withLost).order());
+        PreparedLetters prepared = town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household()));
         Hash order = town.officer(0).submit(prepared.order());
-        refused("NotFound", () -> town.officer(0).call(open));
+        refused("UnknownCode", () -> Phone.activate(town, family.letter()));
+        assertThat(town.query(onLedger)).isEmpty();
         town.officer(1).approve(order);
-        refused("NotThePrinter", () -> town.officer(1).call(open));
+        assertThat(town.officer(1).approve(overtaken).failed()).isEqualTo(2);
+        refused("UnknownCode", () -> Phone.activate(town, lost));
 
-        DecisionLetter letter = town.officer(0).call(open).get(0);
-        assertThat(Postroom.codeOf(letter)).isEqualTo(family.letter());
+        DecisionLetter letter = prepared.letters().get(0);
+        assertThat(letter.hasCode()).isTrue();
         assertThat(letter.lastDayToObject()).isEqualTo(letter.date().plusWeeks(6));
         assertThat(letter.rights()).extracting(AnnouncedRight::granted).containsExactly(Quantity.cents(30_000));
-        refused("OwnNotices", () -> town.officer(0).call(new OpenNotices(open.run())));
-        assertThat(town.officer(1).call(new OpenNotices(open.run())).get(0).code())
-                .isEmpty();
+        OpenNotices notices = new OpenNotices(prepared.runs().get(0));
+        refused("OwnNotices", () -> town.officer(0).call(notices));
+        assertThat(town.officer(1).call(notices).get(0).hasCode()).isFalse();
 
-        Phone.activate(town, family.letter());
-        assertThat(town.officer(0).call(open).get(0).code()).isEmpty();
-        assertThat(Postroom.print(town, family.id()).get(0).code()).isEmpty();
+        assertThat(town.carryOut(withLost).letters().get(0).hasCode()).isFalse();
+        assertThat(town.query(onLedger).map(Letter::key)).contains(LetterKeys.accountOf(family.letter()));
+    }
+
+    @Test
+    void aLetterIsDueAgainIfItsFamilyChangedBeforeTheApproval() {
+        Resident family = Residents.unprinted(town, scheme);
+        Hash order = town.officer(0).submit(town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household())).order());
+        town.carryOut(new ChangeFamilyAccount(family.id(), "J. Jansen", "NL02ABNA0123456789"));
+        assertThat(town.officer(1).approve(order).failed()).isOne();
+        assertThat(Postroom.printDue(town)).extracting(DecisionLetter::household).contains(family.id());
+        assertThat(Phone.activate(town, family.letter()).family().rights()).allMatch(right -> right.card().isPresent());
     }
 
     @Test
     void aPrinterWhoUsesALetterIsSeenByFamilyAndAuditor() {
         Resident family = Residents.household(town, scheme);
-        PrintedCode code = Postroom.codeOf(Postroom.print(town, family.id()).get(0));
+        PrintedCode code = family.letter();
         Phone thief = Phone.activate(town, code, newRecoveryCode());
         AccountId card = thief.family().rights().get(0).card().orElseThrow();
 
         refused("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
-        assertThat(parent.call(new LetterStanding()).used()).isPresent();
+        assertThat(parent.call(new LetterStanding())).matches(seen -> seen.used().isPresent() && seen.sealedLetter().isEmpty());
         refused("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());
@@ -163,7 +181,7 @@ class HolderIT {
         Phone next = old.moveToNewPhone();
         refused("NotAllowed", old::family);
         refused("NotAllowed", () -> town.client(oldKey).call(new MyFamily()));
-        refused("OldCode", () -> old.client().call(new MovePhone(new AccountId(Secrets.random()))));
+        refused("OldCode", () -> old.client().call(new MovePhone(new AccountId(Secrets.random()), Bytes.utf8(""))));
         assertThat(town.client(next.keyOf(family.right(scheme)))
                         .call(new MyHistory(0))
                         .phones())
@@ -218,8 +236,8 @@ class HolderIT {
                 new FamilyForm("H" + child.bsn(), "Kade 2, 9999 AB Kerfstede", 100, parents, List.of(child, adult));
         Hash id = town.carryOut(new NewFamily(form, "", List.of(scheme))).id();
         List<DecisionLetter> letters = Postroom.print(town, id);
-        Phone first = Phone.activate(town, Postroom.codeOf(letters.get(0)));
-        Phone second = Phone.activate(town, Postroom.codeOf(letters.get(1)));
+        Phone first = Phone.activate(town, Postroom.codeOf(town, letters.get(0).letter()));
+        Phone second = Phone.activate(town, Postroom.codeOf(town, letters.get(1).letter()));
         assertThat(first.family().members()).extracting(OwnMember::name).containsExactly("Kim Smit");
         assertThat(second.family().rights())
                 .hasSize(2)
@@ -239,8 +257,7 @@ class HolderIT {
     @Test
     void aLaterRightGoesToThePhoneAndGetsALetterWithoutACode() {
         Resident family = Residents.household(town, scheme);
-        Phone phone = Phone.activate(
-                town, Postroom.codeOf(Postroom.print(town, family.id()).get(0)));
+        Phone phone = Phone.activate(town, family.letter()).moveToNewPhone();
         Scheme later = SchemeDesk.create(town, SchemeDesk.uses("Later"));
         town.carryOut(
                 new GrantRight(family.id(), family.household().members().get(0).bsn(), later, Optional.empty()));
@@ -251,8 +268,8 @@ class HolderIT {
         assertThat(Postroom.printDue(town))
                 .filteredOn(letter -> letter.household().equals(family.id()))
                 .singleElement()
-                .matches(letter -> letter.rights().size() == 2 && letter.code().isEmpty());
-        assertThat(town.officer(0).call(new CountDueLetters(0)).count()).isZero();
+                .matches(letter -> letter.rights().size() == 2 && !letter.hasCode());
+        assertThat(town.officer(0).call(new FindDueLetters(0)).letters()).isEmpty();
     }
 
     @Test

@@ -8,16 +8,16 @@ import org.tallystick.application.PrintedCode;
 import org.tallystick.application.signin.MadeUpProvider;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.Desk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
+import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.PreparedRuns;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
@@ -100,12 +100,10 @@ final class DishonestOfficer {
     }
 
     private void readsANewLetter() {
-        PreparedRuns prepared = officer.call(new ReplaceLetter(victim.id(), Parent.FIRST));
-        Hash order = officer.submit(prepared.order());
-        judge.trial("officer/new-letter", "Make a family a new letter alone, and read its code")
-                .mustBeRefused(
-                        "NotFound",
-                        () -> officer.call(new OpenLetters(prepared.runs().get(0))));
+        PrintedCode code = PrintedCode.random(LetterKeys.KIND);
+        Hash order = officer.submit(officer.call(new ReplaceLetter(victim.id(), Parent.FIRST, LetterKeys.accountOf(code))).order());
+        judge.trial("officer/new-letter", "Make a family a new letter alone, and use its code")
+                .mustBeRefused("UnknownCode", () -> Phone.activate(town, code));
         officer.reject(order);
     }
 

@@ -10,6 +10,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
@@ -36,7 +38,6 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
-import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.holder.HolderOperations;
 import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
@@ -141,19 +142,22 @@ final class StolenServiceKey {
                 .mustBeRefused("PinNeeded", () -> friend.till().book(sale));
     }
 
-    /** The codes of letters follow from this key, so nothing refuses it. The auditor sees it because the family notices. */
+    /** No code follows from this key, so it takes the officer who has printed one. */
     private void opensALetter() {
         Pocket pocket = victim.first(scheme);
         victim.replaceLetter();
+        Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
+        Activate activate = new Activate(RawCalls.sign(town, Relay.class, possession, town.key("administrator")));
+        Relay relay = new Relay(RawCalls.sign(town, Relay.class, new Instruction(activate, 1, RawCalls.soon(town)), town.signer(Application.SERVICE)));
+        judge.trial("service-key/opens-a-letter", "Activate a right whose letter is in the post")
+                .mustBeRefused("WrongLetter", () -> RawCalls.send(town, service, relay));
         judge.trial(
-                        "service-key/opens-a-letter",
-                        "Derive the code of a letter that is in the post, and spend €50; the family reports its letter as used")
+                        "service-key/with-the-printer",
+                        "Get that letter's code from the officer who printed it, and spend €50; the family reports it as used")
                 .mustBeSeen(
                         () -> {
-                            PrintedCode derived =
-                                    Residents.resident(town, victim.id()).letter();
                             Phone thief =
-                                    Phone.activate(town, derived, PrintedCode.random(HolderOperations.RECOVERY_KIND));
+                                    Phone.activate(town, victim.letter(), PrintedCode.random(HolderOperations.RECOVERY_KIND));
                             Signed<Pass> pass = friend.till()
                                     .consent(
                                             new PayingPhone(town, thief.keyOf(pocket.right())),

@@ -36,7 +36,7 @@ final class StoryFamily {
         this.town = town;
         this.home = home;
         this.id = letter.household();
-        this.letter = Postroom.codeOf(letter);
+        this.letter = Postroom.codeOf(town, letter.letter());
     }
 
     MadeUpFamily home() {

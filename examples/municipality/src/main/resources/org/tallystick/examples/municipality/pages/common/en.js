@@ -23,4 +23,5 @@ export default {
   'frame.trial': 'This is a trial. The town, its people and the sign-in for staff are made up.',
   'reason.BadText': 'The text is empty or too long. Change it and try again.',
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
+  'qr.label': 'QR code',
 };

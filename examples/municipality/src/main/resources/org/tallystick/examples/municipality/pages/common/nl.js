@@ -23,4 +23,5 @@ export default {
   'frame.trial': 'Dit is een proef. De gemeente, de inwoners en het inloggen van medewerkers zijn verzonnen.',
   'reason.BadText': 'De tekst is leeg of te lang. Pas hem aan en probeer het opnieuw.',
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
+  'qr.label': 'QR-code',
 };

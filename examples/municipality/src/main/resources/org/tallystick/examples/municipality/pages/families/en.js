@@ -301,7 +301,7 @@ export default {
   'field.Household.self': 'Is',
   'field.Household.schemes': 'Scheme',
   'field.Household.salt': 'Random number',
-  'field.Household.letter': 'Key of the letter',
+  'field.Household.letter': 'Number of the letter',
 
   'note.families.accounts':
     'Changed bank accounts: {count:number}. Money will go elsewhere, so check each one: {names}.',

@@ -305,7 +305,7 @@ export default {
   'field.Household.self': 'Is',
   'field.Household.schemes': 'Regeling',
   'field.Household.salt': 'Willekeurig getal',
-  'field.Household.letter': 'Sleutel van de brief',
+  'field.Household.letter': 'Nummer van de brief',
 
   'note.families.accounts':
     'Gewijzigde bankrekeningen: {count:number}. Geld gaat ergens anders heen, dus controleer ze: {names}.',

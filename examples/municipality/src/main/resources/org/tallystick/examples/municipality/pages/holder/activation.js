@@ -20,9 +20,10 @@ import {
 } from '../kit/kit.js';
 import { offersPasskeys, sealCode, unsealCode, usePasskey } from './passkeys.js';
 import { connectAsPhone, keepPhone, keptPhone } from './phone.js';
+import { openLetter, sealLetter } from './sealed-letter.js';
 import { t } from './texts.js';
 
-/** @typedef {{used?: string, isOwn: boolean, isBlocked: boolean}} CodeStanding */
+/** @typedef {{used?: string, isOwn: boolean, isBlocked: boolean, sealedLetter?: string}} CodeStanding */
 
 const LETTER = 'A';
 const RECOVERY = 'R';
@@ -127,9 +128,12 @@ async function comeBack(code) {
 async function takeOver(operation, via, passkey) {
   const earlier = keptPhone();
   const code = earlier?.via === via ? earlier.code : newCode(RECOVERY);
+  // A move that is repeated after it has worked finds no seal, and changes nothing.
+  const letter = via.startsWith(LETTER) ? via : await openLetter((await standingOf(via)).sealedLetter ?? '', via);
   keepPhone({ code, via });
   await connectAsPhone();
-  await write(operation, { phone: (await keyOfCode(code)).account }, { client: await clientOf(via) });
+  const fields = { phone: (await keyOfCode(code)).account, sealedLetter: await sealLetter(letter, code) };
+  await write(operation, fields, { client: await clientOf(via) });
   if (passkey) {
     await sealCode(passkey, code);
   }

@@ -7,6 +7,7 @@ import {
   connectWith,
   isUnreachable,
   keyOfCode,
+  read,
   readOrRecall,
   refuse,
   session,
@@ -14,6 +15,7 @@ import {
   storageKey,
   write,
 } from '../kit/kit.js';
+import { openLetter } from './sealed-letter.js';
 
 /**
  * As `HolderOperations.OwnRight`.
@@ -122,10 +124,26 @@ async function takeRights(rights) {
     await write('RelayDeeds', { instructions: moves.slice(start, start + DEEDS_IN_A_REQUEST) });
   }
   for (let start = 0; start < keys.length; start += DEEDS_IN_A_REQUEST) {
-    await write('LinkRights', { keys: keys.slice(start, start + DEEDS_IN_A_REQUEST) });
+    await activate(keys.slice(start, start + DEEDS_IN_A_REQUEST), phone.code);
   }
   keepPhone(phone);
   return keys.length + moves.length > 0;
+}
+
+/**
+ * Has the letter's key hand rights over to this phone's keys.
+ * @param {SignedStatement[]} possessions
+ * @param {string} recoveryCode
+ */
+async function activate(possessions, recoveryCode) {
+  const { sealedLetter } = await read('LetterStanding');
+  const key = await keyOfCode(await openLetter(sealedLetter ?? refuse('NotAllowed'), recoveryCode));
+  const activations = await Promise.all(
+    possessions.map((phone) =>
+      signFreshStatement(session.client, 'entitlement', 'Instruction', { deed: { _type: 'Activate', phone } }, key),
+    ),
+  );
+  await write('LinkRights', { activations });
 }
 
 /** @returns {OwnFamily} as it was last loaded */

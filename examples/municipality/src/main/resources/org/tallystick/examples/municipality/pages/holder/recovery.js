@@ -1,6 +1,7 @@
 // The ways back in: the recovery code, a passkey, and moving to another phone.
 /** @import { Child } from '../../parts.js' */
 import { town } from '../common/town.js';
+import { qrPicture } from '../common/qr-picture.js';
 import {
   buttons,
   card,
@@ -9,7 +10,6 @@ import {
   el,
   form,
   note,
-  qrCode,
   redraw,
   refuse,
   showForPrinting,
@@ -37,7 +37,6 @@ export function drawNewRecoveryCode() {
   ];
 }
 
-/** The code is never drawn as a QR code here, since the server would see it. */
 function recoveryCode() {
   const { code } = ownPhone();
   function print() {
@@ -78,9 +77,9 @@ function passkeyCard() {
   return offersPasskeys() && card(t('passkey.title'), el('p', t('passkey.intro')), buttons(action));
 }
 
-async function movingCode() {
+function movingCode() {
   const { code } = ownPhone();
-  const picture = await qrCode(`${location.origin}${location.pathname}#/holder?code=${code}`);
+  const picture = qrPicture(`${location.origin}${location.pathname}#/holder?code=${code}`);
   return el('div.centre', picture, codeBlock(code), note('warn', t('recovery.keepSecret')));
 }
 

@@ -5,15 +5,18 @@ export default {
   'letters.count.one': '1 ouder heeft een besluit dat nog in geen brief stond.',
   'letters.noneDue': 'Er hoeven geen brieven uit.',
   'letters.how':
-    'Een code is geld. Een collega keurt goed, daarna kunt alleen u afdrukken. Een ander stuurt de controlebrieven.',
-  'letters.prepare': 'Vraag om af te drukken',
+    'Een code is geld. U drukt af, een collega keurt goed, en pas dan werken de codes. Een ander stuurt de ' +
+    'controlebrieven.',
+  'letters.prepare': 'Maak de brieven',
+  'letters.printNow':
+    'Druk nu af: de codes worden nergens bewaard. Verstuur de brieven nadat een collega heeft goedgekeurd. ' +
+    'Mislukt het afdrukken, wijs de opdracht dan af en maak ze opnieuw.',
   'runs.title': 'Wie drukte wat af',
   'runs.none': 'Er is nog geen afdruk goedgekeurd.',
   'runs.older': 'Ouder',
   'runs.letters': '{count} brieven, door {name}',
   'runs.letters.one': '1 brief, door {name}',
-  'runs.opened': 'Afgedrukt op {at:moment}',
-  'runs.notOpened': 'Gevraagd op {at:moment}; goedgekeurd, niet afgedrukt',
+  'runs.printed': 'Afgedrukt op {at:moment}',
   'runs.early': 'Gebruikt voordat de post er kon zijn: {count}',
   'runs.notified': 'Controlebrieven door {name}',
   'runs.notNotified': 'Nog geen controlebrieven',
@@ -22,10 +25,9 @@ export default {
   'runs.used': 'gebruikt op {at}',
   'runs.unused': 'niet gebruikt',
   'runs.language': 'Taal',
-  'runs.open': 'Toon de brieven',
   'runs.notify': 'Toon de controlebrieven',
   'parents.title': 'Brieven en telefoons',
-  'parents.print': 'Vraag om de brieven af te drukken',
+  'parents.print': 'Maak de brieven',
   'parents.blocked': 'Geblokkeerd',
   'parents.seenBy': 'Code gezien door {names}',
   'parents.notPrinted': 'Geen medewerker heeft de code gezien',
@@ -33,7 +35,7 @@ export default {
   'parents.unused': 'Niet op een telefoon',
   'parents.lost': 'Brief of telefoon kwijt',
   'parents.sure': 'De brief en de telefoon stoppen meteen',
-  'parents.replace': 'Blokkeer en vraag een nieuwe brief',
+  'parents.replace': 'Blokkeer en maak een nieuwe brief',
   'parents.block': 'Alleen blokkeren',
   'letter.date': 'Datum',
   'letter.clientNumber': 'Klantnummer',
@@ -48,7 +50,9 @@ export default {
   'letter.worksOnce':
     'De code werkt één keer. Geef hem aan niemand. Bewaar deze brief: hiermee blokkeert u een verloren ' +
     'telefoon. Geen telefoon? U kunt een pas of bonnen krijgen.',
-  'letter.onYourPhone': 'Het tegoed staat al op uw telefoon. U hebt geen nieuwe code nodig.',
+  'letter.onYourPhone':
+    'U hebt geen nieuwe code nodig. Het tegoed staat op uw telefoon, of u opent het met de code uit onze eerdere ' +
+    'brief.',
   'letter.why': 'Waarom krijgt u dit?',
   'letter.rules': 'de regels van de gemeente voor deze regelingen',
   'letter.ground':
@@ -72,32 +76,28 @@ export default {
   'orderKind.print-letters': 'Brieven afdrukken',
   'orderKind.replace-letter': 'Brief vervangen',
   'note.PrintLetters':
-    'De opsteller mag brieven afdrukken: {count}. Met een code die het tegoed van een gezin opent: {codes}.',
-  'note.PrintedBefore': 'Codes die al eerder zijn afgedrukt: {count}. Is een brief kwijt, vervang hem dan.',
+    'De opsteller heeft brieven gemaakt: {count}. Met een code die het tegoed van een gezin opent: {codes}. ' +
+    'Controleer of ze zijn afgedrukt.',
   'note.LetterToNewAddress': 'Codes voor een gezin waarvan de adressen in de laatste 30 dagen zijn gewijzigd: {count}.',
   'note.ReplaceLetter':
     'De telefoon van een ouder stopt en een nieuwe code opent de tegoeden ({count}). Controleer of de ouder ' +
     'hierom vroeg.',
   'note.LetterFor': 'De brief is voor {name}, klantnummer {clientNumber}.',
-  'dossier.PrintRun': 'Af te drukken brieven',
-  'dossier.Printing': 'Afdruk van brieven',
+  'dossier.PrintRun': 'Afgedrukte brieven',
+  'dossier.Notices': 'Controlebrieven',
   'dossier.LetterUse': 'Gebruik van een brief',
   'field.PrintRun.printer': 'Medewerker die afdrukt',
   'field.PrintRun.household': 'Gezin',
   'field.PrintRun.letter': 'Kenmerk',
   'field.PrintRun.decision': 'Besluit',
   'field.envelopes': 'Brief',
-  'field.hasCode': 'Met code',
-  'operation.CountDueLetters': 'Telde de te versturen brieven',
-  'operation.PrepareDueLetters': 'Vroeg om de te versturen brieven af te drukken',
-  'operation.PrepareLetters': 'Vroeg om brieven af te drukken',
-  'operation.ReplaceLetter': 'Vroeg een nieuwe brief',
+  'field.PrintRun.code': 'Sleutel van de code',
+  'operation.FindDueLetters': 'Zocht de te versturen brieven',
+  'operation.PrepareLetters': 'Maakte brieven',
+  'operation.ReplaceLetter': 'Maakte een nieuwe brief',
   'operation.BlockLetter': 'Blokkeerde een brief en de telefoon',
-  'operation.OpenLetters': 'Zag brieven met hun codes',
   'operation.OpenNotices': 'Drukte controlebrieven af',
   'operation.LettersOf': 'Bekeek de brieven en telefoons van een gezin',
   'reason.NoLetters': 'Er is geen brief om af te drukken. Ken eerst een tegoed toe, of vervang een geblokkeerde brief.',
-  'reason.NotThePrinter': 'Alleen wie erom vroeg, kan deze brieven afdrukken. Vraag ze zelf aan.',
-  'reason.RunClosed': 'De tijd om deze brieven af te drukken is voorbij. Vraag het opnieuw.',
   'reason.OwnNotices': 'U hebt deze codes gezien. Vraag een collega de controlebrieven te sturen.',
 };

@@ -1,10 +1,8 @@
 // The letters that are due, and who has printed which.
 /** @import { Child } from '../../parts.js' */
 /** @import { FormAction } from '../kit/forms.js' */
-/** @import { Language } from '../kit/language.js' */
 import {
   badge,
-  buttons,
   card,
   el,
   form,
@@ -15,12 +13,11 @@ import {
   pathInRole,
   read,
   row,
-  saveAndRedraw,
-  selectField,
   showForPrinting,
   write,
 } from '../kit/kit.js';
-import { decisionSheets, noticeSheets } from './sheets.js';
+import { languageField, printAction } from './printing.js';
+import { noticeSheets } from './sheets.js';
 import { t } from './texts.js';
 
 /** @typedef {{household: string, used?: string, isEarly: boolean}} SeenCode */
@@ -29,13 +26,11 @@ import { t } from './texts.js';
  * As `LetterOperations.RunView`.
  * @typedef {object} RunView
  * @property {string} run
- * @property {string} prepared
+ * @property {string} printed
  * @property {{name: string}} printer
  * @property {number} letters
- * @property {string} [opened]
  * @property {SeenCode[]} seen
  * @property {{name: string}} [notifier]
- * @property {boolean} mayOpen
  * @property {boolean} mayNotify
  */
 
@@ -49,19 +44,17 @@ export function drawLetters(parameters) {
   return Promise.all([dueCard(), drawRuns(parameters)]);
 }
 
-/** Offers the first page of households that has letters due. */
+/** Offers the first pile of letters that are due. */
 async function dueCard() {
-  let after = 0;
-  let due = await read('CountDueLetters', { after });
-  while (due.count === 0 && due.next) {
-    after = due.next;
-    due = await read('CountDueLetters', { after });
+  let due = await read('FindDueLetters', { after: 0 });
+  while (due.letters.length === 0 && due.next) {
+    due = await read('FindDueLetters', { after: due.next });
   }
-  const prepare = { label: t('letters.prepare'), run: () => saveAndRedraw('PrepareDueLetters', { after }) };
+  const count = due.letters.length;
   return card(
     t('letters.due'),
-    due.count === 0 ? el('p', t('letters.noneDue')) : el('p.lead', t('letters.count', { count: due.count })),
-    due.count > 0 && [el('p', t('letters.how')), buttons(prepare)],
+    count === 0 ? el('p', t('letters.noneDue')) : el('p.lead', t('letters.count', { count })),
+    count > 0 && [el('p', t('letters.how')), form(languageField(), printAction(t('letters.prepare'), due.letters))],
   );
 }
 
@@ -80,18 +73,17 @@ export async function drawRuns({ before = '0' }) {
 
 /** @param {RunView} view */
 function runLine(view) {
-  const { printer, opened, seen, notifier } = view;
+  const { printer, seen, notifier } = view;
   const early = seen.filter(({ isEarly }) => isEarly).length;
   return [
     el('b', t('runs.letters', { count: view.letters, name: printer.name })),
-    el('small', opened ? t('runs.opened', { at: opened }) : t('runs.notOpened', { at: view.prepared })),
+    el('small', t('runs.printed', { at: view.printed })),
     early > 0 && badge('bad', t('runs.early', { count: early })),
     seen.length > 0 && [
       notifier ? el('small', t('runs.notified', { name: notifier.name })) : badge('warn', t('runs.notNotified')),
       el('details', el('summary', t('runs.seen', { count: seen.length })), lines(seen.map(seenLine))),
     ],
-    view.mayOpen && printForm(t('runs.open'), 'OpenLetters', view.run, decisionSheets),
-    view.mayNotify && printForm(t('runs.notify'), 'OpenNotices', view.run, noticeSheets),
+    view.mayNotify && noticeForm(view.run),
   ];
 }
 
@@ -102,21 +94,15 @@ function seenLine({ household, used, isEarly }) {
   return [link(pathInRole('journal', { dossier: household }), name), ' ', isEarly ? badge('bad', use) : use];
 }
 
-/**
- * @param {string} label
- * @param {string} operation
- * @param {string} run
- * @param {(letters: any[], language: Language) => HTMLElement[] | Promise<HTMLElement[]>} toSheets
- */
-function printForm(label, operation, run, toSheets) {
+/** @param {string} run */
+function noticeForm(run) {
   /** @type {FormAction} */
   const action = {
-    label,
+    label: t('runs.notify'),
     async run({ language }) {
-      showForPrinting(await toSheets(await write(operation, { run }), language === 'en' ? 'en' : 'nl'));
+      showForPrinting(noticeSheets(await write('OpenNotices', { run }), language === 'en' ? 'en' : 'nl'));
       return null;
     },
   };
-  const field = selectField(t('runs.language'), 'language', { nl: 'Nederlands', en: 'English' });
-  return form(field, action);
+  return form(languageField(), action);
 }

@@ -1,19 +1,8 @@
 // The screens that this folder adds to a role, and its part of an officer's screen of a family.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
-import {
-  badge,
-  buttons,
-  card,
-  confirmation,
-  el,
-  form,
-  formatList,
-  lines,
-  read,
-  saveAndRedraw,
-  write,
-} from '../kit/kit.js';
+import { badge, card, confirmation, el, form, formatList, lines, read, saveAndRedraw, write } from '../kit/kit.js';
+import { languageField, printAction } from './printing.js';
 import { drawLetters, drawRuns } from './runs.js';
 import { t } from './texts.js';
 import './fields.js';
@@ -37,7 +26,13 @@ export async function familyPart({ id }) {
   return card(
     t('parents.title'),
     lines(letters.map((parent) => parentLine(id, parent))),
-    buttons({ label: t('parents.print'), run: () => saveAndRedraw('PrepareLetters', { households: [id] }) }),
+    form(
+      languageField(),
+      printAction(
+        t('parents.print'),
+        letters.map(({ parent }) => ({ household: id, parent })),
+      ),
+    ),
   );
 }
 
@@ -46,12 +41,13 @@ export async function familyPart({ id }) {
  * @param {ParentLetter} letter
  */
 function parentLine(household, { parent, name, seenBy, used, isBlocked }) {
-  async function replace() {
+  /** @param {object[]} wishes */
+  async function replace([wish]) {
     await write('BlockLetter', { household, parent });
-    await saveAndRedraw('ReplaceLetter', { household, parent });
+    return write('ReplaceLetter', wish);
   }
   const actions = [
-    { label: t('parents.replace'), run: replace },
+    printAction(t('parents.replace'), [{ household, parent }], replace),
     { label: t('parents.block'), run: () => saveAndRedraw('BlockLetter', { household, parent }) },
   ];
   const names = formatList(seenBy.map((officer) => officer.name));
@@ -61,6 +57,10 @@ function parentLine(household, { parent, name, seenBy, used, isBlocked }) {
     isBlocked && badge('bad', t('parents.blocked')),
     el('small', names ? t('parents.seenBy', { names }) : t('parents.notPrinted')),
     el('small', used ? t('parents.used', { at: used }) : t('parents.unused')),
-    el('details', el('summary', t('parents.lost')), form(confirmation(t('parents.sure')), ...actions)),
+    el(
+      'details',
+      el('summary', t('parents.lost')),
+      form([confirmation(t('parents.sure')), languageField()], ...actions),
+    ),
   ];
 }

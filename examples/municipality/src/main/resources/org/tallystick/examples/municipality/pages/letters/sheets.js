@@ -1,9 +1,10 @@
 // The decision with its code, and the notice that another officer sends after it.
 /** @import { Address, Offer, Quantity } from '../common/town.js' */
 /** @import { Language } from '../kit/language.js' */
+import { qrPicture } from '../common/qr-picture.js';
 import { t as common } from '../common/texts.js';
 import { town } from '../common/town.js';
-import { codeBox, el, formatsIn, letter, qrCodes } from '../kit/kit.js';
+import { codeBox, el, formatsIn, letter } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /** @typedef {{member: string, offer: Offer, granted: Quantity, first: string, last: string}} AnnouncedRight */
@@ -18,22 +19,24 @@ import { t } from './texts.js';
  * @property {string} lastDayToObject
  * @property {number} income
  * @property {AnnouncedRight[]} rights
- * @property {string} [code]
+ * @property {boolean} hasCode
+ * @property {string} [code] added by the browser that has made it
  */
 
 /**
  * @param {DecisionLetter[]} letters
  * @param {Language} language
- * @returns {Promise<HTMLElement[]>}
+ * @returns {HTMLElement[]}
  */
-export async function decisionSheets(letters, language) {
-  const codes = letters.flatMap(({ code }) => code ?? []);
-  const pictures = await qrCodes(codes.map((code) => `${town.publicUrl}#/holder?code=${code}`));
+export function decisionSheets(letters, language) {
   const say = t.in(language);
   return letters.map((decision) => {
     const caption = say('letter.scan', { address: town.publicUrl });
     const start = decision.code
-      ? [codeBox(caption, decision.code, pictures[codes.indexOf(decision.code)]), el('p', say('letter.worksOnce'))]
+      ? [
+          codeBox(caption, decision.code, qrPicture(`${town.publicUrl}#/holder?code=${decision.code}`)),
+          el('p', say('letter.worksOnce')),
+        ]
       : el('p', say('letter.onYourPhone'));
     return sheet(decision, language, say('letter.subject'), [
       el('p', say('letter.intro')),

@@ -4,6 +4,7 @@
 import { signStatement } from '../../tallystick.js';
 import { town } from '../common/town.js';
 import { quantityText } from '../common/words.js';
+import { qrPicture } from '../common/qr-picture.js';
 import {
   DAY,
   codeBlock,
@@ -18,7 +19,6 @@ import {
   newCode,
   note,
   parseCents,
-  qrCodes,
   read,
   session,
   showForPrinting,
@@ -84,15 +84,10 @@ export function couponForm(right) {
     const value = typedQuantity(values.value, free);
     const codes = Array.from({ length: Number(values.count) }, () => newCode(COUPON_KIND));
     const keys = await Promise.all(codes.map((code) => possession(code, right, 'COUPON')));
-    const pictures = await qrCodes(codes);
     await write('IssueCoupons', { keys, value });
     const heading = `${listed.offer.title}: ${quantityText(value)}`;
     const terms = t('ticket.coupon', { last: listed.last });
-    show(
-      codes.map((code, index) =>
-        printed(heading, code, pictures[index], [terms, couponMark(keys[index].signer)].join(' ')),
-      ),
-    );
+    show(codes.map((code, index) => printed(heading, code, [terms, couponMark(keys[index].signer)].join(' '))));
   };
   return form(fields, { label: t('new.makeCoupons'), run });
 }
@@ -118,10 +113,9 @@ export function cardForm(holder, rights) {
     const shares = await Promise.all(
       chosen.map(async ({ right, value, daily }) => ({ key: await possession(code, right, 'CARD'), value, daily })),
     );
-    const [picture] = await qrCodes([code]);
     await write('IssuePinCard', { shares });
     const terms = t('ticket.card', { schemes: formatList(chosen.map(({ right }) => right.listed.offer.title)) });
-    show([printed(t('ticket.cardOf', { name: holder.split(' ')[0] }), code, picture, terms)], t('new.pinFollows'));
+    show([printed(t('ticket.cardOf', { name: holder.split(' ')[0] }), code, terms)], t('new.pinFollows'));
   };
   return form([el('p.soft', t('new.cardExplained')), rights.map(shareFields)], { label: t('new.makeCard'), run });
 }
@@ -165,11 +159,10 @@ async function possession(code, { id, listed }, medium) {
 /**
  * @param {string} heading
  * @param {string} code
- * @param {SVGElement} picture
  * @param {string} terms
  */
-function printed(heading, code, picture, terms) {
-  return ticket(heading, el('p', town.name), picture, codeBlock(code), el('small', terms));
+function printed(heading, code, terms) {
+  return ticket(heading, el('p', town.name), qrPicture(code), codeBlock(code), el('small', terms));
 }
 
 /**

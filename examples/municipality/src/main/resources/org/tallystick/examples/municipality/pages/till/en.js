@@ -3,7 +3,6 @@ export default {
   'amount.visits': 'Number of visits',
 
   'pay.title': 'Pay',
-  'pay.qrCode': 'QR code for the till',
   'pay.showQr': 'Show this at the till.',
   'pay.sayDigits': 'Or say these digits:',
   'pay.weAskFirst': 'You then see the amount here. You pay only if you say yes.',

@@ -3,7 +3,6 @@ export default {
   'amount.visits': 'Aantal keer',
 
   'pay.title': 'Betalen',
-  'pay.qrCode': 'QR-code voor de kassa',
   'pay.showQr': 'Laat dit zien bij de kassa.',
   'pay.sayDigits': 'Of noem deze cijfers:',
   'pay.weAskFirst': 'Daarna ziet u hier het bedrag. U betaalt alleen als u ja zegt.',

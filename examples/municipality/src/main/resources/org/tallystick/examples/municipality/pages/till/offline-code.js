@@ -3,6 +3,7 @@
 /** @import { Quantity } from '../common/town.js' */
 /** @import { Payer, Purse } from './payer.js' */
 import { quantityText } from '../common/words.js';
+import { qrPicture } from '../common/qr-picture.js';
 import {
   SECOND,
   buttons,
@@ -25,7 +26,6 @@ import { amountField, parseAmount } from './amounts.js';
 import { OFFLINE_PASS_LIFETIME, formatOfflinePass } from './offline-pass.js';
 import { randomNumber, signPass, voidPass } from './passes.js';
 import { payerOf } from './payer.js';
-import { qrPicture } from './qr-picture.js';
 import { t } from './texts.js';
 
 /**

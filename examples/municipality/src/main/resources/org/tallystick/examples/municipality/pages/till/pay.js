@@ -5,6 +5,7 @@
 /** @import { Payer, Purse } from './payer.js' */
 /** @import { Booking, PhoneView, TillQuestion } from './types.js' */
 import { addressText, quantityText } from '../common/words.js';
+import { qrPicture } from '../common/qr-picture.js';
 import {
   SECOND,
   buttons,
@@ -31,7 +32,6 @@ import {
 import { amountField, parseAmount } from './amounts.js';
 import { shortlyFromNow, signPass, voidPass } from './passes.js';
 import { payerOf } from './payer.js';
-import { qrPicture } from './qr-picture.js';
 import { t } from './texts.js';
 
 const PAUSE_AFTER_PROBLEM = 2 * SECOND;

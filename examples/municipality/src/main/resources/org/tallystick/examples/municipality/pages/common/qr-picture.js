@@ -1,4 +1,4 @@
-// Draws the QR codes of a phone.
+// Draws QR codes without the server, which must not learn what they hold.
 import { svg } from '../kit/kit.js';
 import { qrPattern } from './qr-pattern.js';
 import { t } from './texts.js';
@@ -14,7 +14,7 @@ export function qrPicture(text) {
   const rows = qrPattern(text);
   const side = rows.length + 2 * MARGIN;
   const squares = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
-  const picture = { class: 'qr', role: 'img', 'aria-label': t('pay.qrCode'), 'shape-rendering': 'crispEdges' };
+  const picture = { class: 'qr', role: 'img', 'aria-label': t('qr.label'), 'shape-rendering': 'crispEdges' };
   const viewBox = `-${MARGIN} -${MARGIN} ${side} ${side}`;
   return svg('svg', { ...picture, viewBox }, svg('path', { d: squares.join('') }));
 }

@@ -1,9 +1,10 @@
 // Computes a QR code in the browser (ISO/IEC 18004), so that a phone needs no connection for it and no server sees it.
-// It knows only what paying needs: bytes, the lowest level of error correction, two sizes and one mask.
+// It knows only what the town needs: bytes, four sizes and one mask.
 
 /**
  * @typedef {object} Version
  * @property {number} size modules on a side
+ * @property {number} format the level of error correction with mask 0, the chequerboard, and their check bits
  * @property {number} blocks
  * @property {number} dataBytes in each block
  * @property {number} checkBytes in each block
@@ -11,14 +12,16 @@
  * @property {number} [information] the 18 bits that name a version from 7
  */
 
-/** @type {Version[]} 3-L and 8-L */
-const VERSIONS = [
-  { size: 29, blocks: 1, dataBytes: 55, checkBytes: 15, alignments: [6, 22] },
-  { size: 49, blocks: 2, dataBytes: 97, checkBytes: 24, alignments: [6, 24, 42], information: 0x085bc },
-];
+const LOW = 0x77c4;
+const MEDIUM = 0x5412;
 
-/** Level L with mask 0, the chequerboard, and its check bits. */
-const FORMAT_BITS = 0x77c4;
+/** @type {Version[]} 2-M for paper, 3-L for paying, 5-M for a letter's address, and 8-L */
+const VERSIONS = [
+  { size: 25, format: MEDIUM, blocks: 1, dataBytes: 28, checkBytes: 16, alignments: [6, 18] },
+  { size: 29, format: LOW, blocks: 1, dataBytes: 55, checkBytes: 15, alignments: [6, 22] },
+  { size: 37, format: MEDIUM, blocks: 2, dataBytes: 43, checkBytes: 24, alignments: [6, 30] },
+  { size: 49, format: LOW, blocks: 2, dataBytes: 97, checkBytes: 24, alignments: [6, 24, 42], information: 0x085bc },
+];
 
 const BYTE_MODE = '0100';
 const TERMINATOR = '0000';
@@ -102,7 +105,7 @@ function drawRings(grid, row, column, rings) {
  * @param {Version} version
  * @returns {(boolean | undefined)[][]} undefined where data goes
  */
-function fixedPatterns({ size, alignments, information }) {
+function fixedPatterns({ size, format, alignments, information }) {
   const grid = Array.from({ length: size }, () => Array(size).fill(undefined));
   const last = size - 1;
   const finder = [true, true, false, true, false];
@@ -122,7 +125,7 @@ function fixedPatterns({ size, alignments, information }) {
   const rowsOfFormat = [...besideFinder, ...[6, 5, 4, 3, 2, 1, 0].map((back) => last - back)];
   const columnsOfFormat = [...[0, 1, 2, 3, 4, 5, 6, 7].map((back) => last - back), 7, 5, 4, 3, 2, 1, 0];
   rowsOfFormat.forEach((row, bit) => {
-    grid[row][8] = ((FORMAT_BITS >> bit) & 1) === 1;
+    grid[row][8] = ((format >> bit) & 1) === 1;
     grid[8][columnsOfFormat[bit]] = grid[row][8];
   });
   grid[size - 8][8] = true;
@@ -142,7 +145,7 @@ export function qrPattern(text) {
   const bytes = [...new TextEncoder().encode(text)];
   const version = VERSIONS.find(({ blocks, dataBytes }) => bytes.length + HEADER_BYTES <= blocks * dataBytes);
   if (!version) {
-    throw new Error(`${bytes.length} bytes do not fit a QR code for paying`);
+    throw new Error(`${bytes.length} bytes do not fit a QR code`);
   }
   const grid = fixedPatterns(version);
   const bits = encode(bytes, version);
