@@ -1,5 +1,5 @@
-// This phone and its family. One recovery code gives the key to sign in and a key for each right, so the ledger does
-// not show which rights belong together.
+// This phone and its family. One recovery code gives the key to sign in and a key for each right, so a shop does
+// not see which rights belong together.
 /** @import { SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
 import { Key } from '../../tallystick.js';
