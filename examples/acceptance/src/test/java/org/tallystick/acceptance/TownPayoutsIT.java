@@ -2,6 +2,7 @@ package org.tallystick.acceptance;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,7 +64,13 @@ class TownPayoutsIT extends TownBrowser {
         go(auditor, "audit/order?id=" + order.toHex());
         look(auditor, "Anyone can write a bank file|Iedereen kan een bankbestand schrijven", "payouts-return");
         go(auditor, "audit/period?number=" + period);
-        look(auditor, details.name(), "payouts-audited");
+        look(auditor, "SHA-256", "payouts-audited");
+        read(auditor, details.name());
+        go(auditor, "audit/payouts");
+        String altered = new String(file, StandardCharsets.UTF_8).replace(details.iban(), Shopkeepers.iban("6660000001"));
+        choose(auditor, "own.xml", MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        press(auditor, "Compare|Vergelijk");
+        look(auditor, "Transfers with the approved|Overboekingen met het goedgekeurde", "payouts-checked");
 
         Page shop = open("till/payouts?code=" + code.text());
         look(shop, "Money came back|kwam geld terug", "payouts-shop");

@@ -16,8 +16,10 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
@@ -26,6 +28,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.payouts.DebitWitnesses;
+import org.tallystick.examples.municipality.payouts.MissingTransfers;
 import org.tallystick.examples.municipality.requests.Complaint;
 import org.tallystick.model.AccountId;
 
@@ -63,8 +66,10 @@ record FindingList(Town town) {
                         () -> AccountFindings.of(shops, payouts),
                         () -> TwinFindings.of(shops.values()),
                         () -> PaperFindings.of(records.madePayments(), shops, records.takings()),
+                        () -> PaperFindings.ofCards(records.cardPayments()),
                         () -> BankFindings.of(payouts, town.kit().now()),
                         () -> unconfirmedDebits(payouts),
+ () -> notReceived(payouts),
                         () -> FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
                         () -> StaffFindings.of(records.orders(), records.persons(), records.began()),
                         records::raises,
@@ -82,6 +87,21 @@ record FindingList(Town town) {
                 .map(PayoutTrail::period)
                 .distinct()
                 .flatMap(period -> BankFindings.unconfirmed(period, witnesses.unconfirmed(period)).stream())
+                .toList();
+    }
+
+    /** Each names the officers who have fetched the payment file. */
+    private List<AuditFinding> notReceived(List<PayoutTrail> payouts) {
+        Map<PayoutId, PayoutTrail> byId = payouts.stream()
+                .collect(Collectors.toMap(payout -> new PayoutId(payout.period(), new Payee(payout.scheme(), payout.payee())), payout -> payout));
+        return payouts.stream()
+                .map(PayoutTrail::period)
+                .distinct()
+                .flatMap(period -> new MissingTransfers(town).of(period).stream())
+                .flatMap(report -> Stream.ofNullable(byId.get(report.value().payout()))
+                        .map(payout -> AuditFinding.of(FindingRule.PAYOUT_NOT_RECEIVED, report.at())
+                                .paying(List.of(payout))
+                                .naming(new DebitWitnesses(town).fetchers(payout.period()).stream())))
                 .toList();
     }
 

@@ -6,6 +6,8 @@ public enum FindingRule {
     RULES_NOT_APPLIED,
     /** A shop was paid on an account that its adopted dossier did not have then. */
     PAID_TO_UNKNOWN_ACCOUNT,
+    /** A payee says that a payout which is booked as debited has not arrived. */
+    PAYOUT_NOT_RECEIVED,
     /** An order was approved whose calls the service has not filed. */
     ORDER_NOT_FILED,
     /** A payee's account was changed, and changed back. */
@@ -30,6 +32,8 @@ public enum FindingRule {
     FAMILY_CHANGED_AROUND_PAYOUT,
     /** Much was spent on the day on which paper or a new letter was made. */
     SPENT_AT_ONCE,
+    /** A shop has charged a PIN card again within days, as it can without the holder. */
+    CARD_CHARGED_AGAIN,
     /** Officers have booked a debit that no statement of the bank gave. */
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.model.AccountId;
@@ -21,7 +22,22 @@ final class PaperFindings {
     /** Shops that have come by this time after a scheme began are its first, and never new in it. */
     static final Duration FIRST_SHOPS = Duration.ofDays(7);
 
+    /** A shop that charges a card again sooner than this may have kept its code and PIN. */
+    static final Duration AGAIN_WITHIN = Duration.ofDays(7);
+
     private PaperFindings() {}
+
+    /** One finding for each card and shop, with the payments that soon followed another. They must come oldest first. */
+    static List<AuditFinding> ofCards(List<MadePayment> payments) {
+        return AuditFacts.groups(payments, payment -> List.of(payment.order(), payment.right(), payment.shop())).stream()
+                .map(same -> IntStream.range(1, same.size())
+                        .filter(i -> same.get(i).at().isBefore(same.get(i - 1).at().plus(AGAIN_WITHIN)))
+                        .mapToObj(same::get)
+                        .toList())
+                .filter(again -> sum(again) >= SOME_CENTS)
+                .map(again -> finding(FindingRule.CARD_CHARGED_AGAIN, again))
+                .toList();
+    }
 
     /** {@code takings} has the cents of all payments at each shop in the same time. */
     static List<AuditFinding> of(

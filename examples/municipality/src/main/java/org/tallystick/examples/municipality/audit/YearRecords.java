@@ -40,6 +40,7 @@ record YearRecords(Town town, AuditYear year) {
 
     private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
 
+    private static final String CARDS = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_ and c.medium = 'CARD'");
     private static final String LETTERS =
             MADE.formatted("letter_issued", "c.right_ = e.right_", "c.order_ = d.order_ and c.medium = 'PHONE' and " + LetterKeys.IS_FURTHER_LETTER);
 
@@ -117,6 +118,11 @@ record YearRecords(Town town, AuditYear year) {
         Stream<MadePayment> ofLetters = made(LETTERS)
                 .filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
         return Stream.concat(made(PAPER), ofLetters).toList();
+    }
+
+    /** Those of them that were made with a PIN card. */
+    List<MadePayment> cardPayments() {
+        return made(CARDS).toList();
     }
 
     private Stream<MadePayment> made(String sql) {

@@ -13,6 +13,7 @@ import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.application.bank.Reconciliation.Booking;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
@@ -69,10 +70,16 @@ public final class BankDossiers {
         }
     }
 
-    /** An officer has fetched the payment file of a period. */
-    public record FileHandout(long period, PainVersion version, Hash person) {
+    /** An officer has fetched the payment file of a period, with this SHA-256. */
+    public record FileHandout(long period, PainVersion version, Hash sha256, Hash person) {
         static final Index<FileHandout> BY_PERIOD =
                 Index.of(FileHandout.class, "period", handout -> List.of(handout.period()));
+    }
+
+    /** A payee says that a payout which is booked as debited has not arrived. */
+    public record NotReceived(PayoutId payout) {
+        static final Index<NotReceived> BY_PERIOD =
+                Index.of(NotReceived.class, "period", report -> List.of(report.payout().period()));
     }
 
     static final List<Kind<?>> KINDS = List.of(
@@ -81,6 +88,7 @@ public final class BankDossiers {
             Kind.of(BankFile.class).with(BankFile.BY_PERIOD).with(BankFile.BY_HOUSEHOLD),
             Kind.of(SeenBookings.class).listed().with(SeenBookings.BY_PERIOD),
             Kind.of(ConfirmedDebits.class).listed().with(ConfirmedDebits.BY_PERIOD),
+            Kind.of(NotReceived.class).listed().with(NotReceived.BY_PERIOD),
             Kind.of(BankDecision.class).listed().guarded(),
             Kind.of(FileHandout.class).listed().with(FileHandout.BY_PERIOD));
 

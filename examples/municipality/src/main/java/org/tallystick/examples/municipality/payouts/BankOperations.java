@@ -44,6 +44,24 @@ public final class BankOperations {
             List<Hash> tasks,
             Optional<Draft> order) {}
 
+    /** Compares statements that the auditor has got from the bank with the approved payouts. Only at the auditor's node, which keeps nothing. */
+    public record CheckStatement(Blob file) implements Read<StatementCheck> {}
+
+    /**
+     * What the bank's own word shows of the periods that it names.
+     *
+     * @param asOrdered the payouts with the approved amount and account
+     * @param amountOnly those with the approved amount, whose account the statement or this node does not have
+     */
+    public record StatementCheck(List<Long> periods, int asOrdered, int amountOnly, List<Discrepancy> discrepancies) {}
+
+    /**
+     * Something in which the bank and the town differ.
+     *
+     * @param matter a {@code Reconciliation.Conclusion}; or {@code NOT_SHOWN} for a payout that is booked as debited
+     */
+    public record Discrepancy(String matter, Optional<PayoutRow> payout) {}
+
     /** Lists the open tasks, the oldest first and at most 200. For officers and auditors. */
     public record ListBankTasks() implements Read<TaskList> {}
 

@@ -27,16 +27,21 @@ public record DebitWitnesses(Town town) {
 
     /** The debits of a period that only one officer has shown, who also fetched its payment file. */
     public List<Testimony> unconfirmed(long period) {
-        Set<Hash> fetchers = BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
-                .map(handout -> handout.value().person())
-                .collect(Collectors.toSet());
         Stream<Testimony> first =
                 BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream().flatMap(this::testimoniesOf);
         Stream<Testimony> later = BankDossiers.all(town, ConfirmedDebits.BY_PERIOD, period).stream()
                 .flatMap(version -> version.value().references().stream()
                         .map(reference ->
                                 new Testimony(reference, version.value().person(), version.at())));
-        return unconfirmed(Stream.concat(first, later), fetchers);
+        return unconfirmed(Stream.concat(first, later), Set.copyOf(fetchers(period)));
+    }
+
+    /** The officers who have fetched the payment file of a period. */
+    public List<Hash> fetchers(long period) {
+        return BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
+                .map(handout -> handout.value().person())
+                .distinct()
+                .toList();
     }
 
     static List<Testimony> unconfirmed(Stream<Testimony> all, Set<Hash> fetchers) {

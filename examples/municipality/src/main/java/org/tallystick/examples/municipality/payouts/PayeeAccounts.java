@@ -14,6 +14,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.bank.Iban;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
@@ -25,6 +26,8 @@ import org.tallystick.examples.municipality.payouts.OwedMoney.Debt;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnMoney;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayout;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
 import org.tallystick.model.AccountId;
 
 /** Changes a family's account by an order, and shows shops and families their own account and payouts. */
@@ -85,6 +88,16 @@ final class PayeeAccounts {
         return parent.parent() == Parent.FIRST ? money : VeiledAccounts.in(money);
     }
 
+    void report(ReportNotReceived wish, WriteRequest request) {
+        PayoutRow row = own(request).payouts().stream()
+                .map(OwnPayout::payout)
+                .filter(payout -> payout.id().equals(wish.payout()))
+                .findFirst()
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(row.settlement() == Settlement.DEBITED, "NothingToDo");
+        new MissingTransfers(town).report(row.id(), request);
+    }
+
     /** A member that has moved leaves its payouts behind: they went to the account of another family. */
     private OwnMoney moneyOf(Recipient payee, List<AccountId> accounts) {
         PayoutBook book = new PayoutBook(town);
@@ -102,7 +115,8 @@ final class PayeeAccounts {
                         .isPresent())
                 .map(line -> new OwnPayout(
                         recipients.row(line),
-                        book.closed(line.id().period()).closed().orElseThrow()))
+                        book.closed(line.id().period()).closed().orElseThrow(),
+ new MissingTransfers(town).isReported(line.id())))
                 .toList();
         return new OwnMoney(
                 payee.creditor(),

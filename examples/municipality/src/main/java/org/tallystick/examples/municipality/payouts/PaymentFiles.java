@@ -17,6 +17,7 @@ import org.tallystick.application.bank.PaymentFile.Debtor;
 import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownSettings;
 import org.tallystick.examples.municipality.payouts.BankDossiers.FileHandout;
@@ -24,12 +25,15 @@ import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.FileDigest;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /** Makes the payment file of a period, from the ledger and the accounts that were approved. */
 record PaymentFiles(Town town) {
+    private static final int ACCOUNT_DIGITS = 10;
+
     /**
      * Both versions have the same id, so a bank takes only one of them. A rejected file is never made again as it was: its amounts
      * are owed again, and join a later period under new references.
@@ -57,10 +61,10 @@ record PaymentFiles(Town town) {
                 PaymentFile.businessDayFrom(Town.day(closed).plusDays(1)),
                 debtorOf(town.settings()),
                 lines.stream().map(line -> creditOf(recipients.row(line))).toList());
-        Blob content = Blob.of(Bytes.wrap(file.toXml(wish.version())));
+        Bytes content = Bytes.wrap(file.toXml(wish.version()));
         request.file(Edit.create(new FileHandout(
-                period, wish.version(), request.staff().orElseThrow().person())));
-        return new Download("pain.001-" + period + ".xml", content);
+                period, wish.version(), Sha256.hash(content), request.staff().orElseThrow().person())));
+        return new Download("pain.001-" + period + ".xml", Blob.of(content));
     }
 
     private static Credit creditOf(PayoutRow row) {
@@ -88,5 +92,24 @@ record PaymentFiles(Town town) {
         return BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
                 .map(handout -> BankDossiers.filer(town, handout.value().person(), handout))
                 .toList();
+    }
+
+    /** Of the files as the server has made them, so an officer who changes one cannot change this. */
+    List<FileDigest> digestsOf(long period) {
+        return BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
+                .map(handout -> new FileDigest(handout.value().version(), handout.value().sha256()))
+                .distinct()
+                .toList();
+    }
+
+    /** The sum of the last ten digits of each account; empty if this node does not know all of them. */
+    static Optional<Long> hashTotal(List<String> ibans) {
+        if (ibans.contains("")) {
+            return Optional.empty();
+        }
+        return Optional.of(ibans.stream()
+                .map(iban -> iban.replaceAll("\\D", ""))
+                .mapToLong(digits -> Long.parseLong(digits.substring(Math.max(0, digits.length() - ACCOUNT_DIGITS))))
+                .sum());
     }
 }

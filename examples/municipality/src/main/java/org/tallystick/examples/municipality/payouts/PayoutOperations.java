@@ -112,9 +112,15 @@ public final class PayoutOperations {
      *
      * @param orders those that have ordered its payouts, with both officers
      * @param downloads who has fetched its payment file
+     * @param digests of those files, to compare with what the bank shows before it pays
+     * @param hashTotal the sum of the last ten digits of all accounts, for the same; empty if this node does not know them all
+     * @param notReceived the payouts that their payees have reported
      */
     public record PeriodView(
-            PeriodRow row, String fileId, List<PayoutRow> payouts, List<Summary> orders, List<SignedBy> downloads) {}
+            PeriodRow row, String fileId, List<PayoutRow> payouts, List<Summary> orders, List<SignedBy> downloads, List<FileDigest> digests, Optional<Long> hashTotal, List<PayoutId> notReceived) {}
+
+    /** The SHA-256 of a payment file. */
+    public record FileDigest(PainVersion version, Hash sha256) {}
 
     /** A payout, with the account that was approved for it. */
     public record PayoutRow(
@@ -160,6 +166,9 @@ public final class PayoutOperations {
      */
     public record OwnMoney(Creditor creditor, Optional<Instant> changed, List<Owed> owed, List<OwnPayout> payouts) {}
 
-    /** A payout, and when its period was closed. */
-    public record OwnPayout(PayoutRow payout, Instant closed) {}
+    /** A payout, when its period was closed, and whether the payee has reported it as not received. */
+    public record OwnPayout(PayoutRow payout, Instant closed, boolean isReported) {}
+
+    /** The calling shop or parent tells the auditor that a debited payout has not arrived. No officer can undo that. Harmless to repeat. */
+    public record ReportNotReceived(PayoutId payout) implements Write<Void> {}
 }

@@ -10,6 +10,8 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Annexes.Annex;
+import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
 import org.tallystick.examples.municipality.payouts.BankOperations.EraseBankFile;
@@ -25,6 +27,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ListOwed;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ListPeriods;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 import org.tallystick.model.AccountId;
@@ -55,6 +58,7 @@ public final class PayoutsPart {
         application.read(ListBankTasks.class, Town.STAFF, (list, request) -> tasks.list(settlements.waiting()));
         application.read(ListBankUploads.class, Town.STAFF, (list, request) -> evidence.latest());
         if (!town.isOperator()) {
+            application.read(CheckStatement.class, Town.AUDITORS, (wish, request) -> new StatementAudit(town).check(wish));
             return;
         }
         application.index(OwedMoney.TABLE, "owed");
@@ -74,6 +78,7 @@ public final class PayoutsPart {
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
         application.read(OwnPayouts.class, town.shops().or(town.holders()), (own, request) -> accounts.own(request));
+        application.act(ReportNotReceived.class, town.shops().or(town.holders()).eachAtMost(HolderPart.WRITES_PER_MINUTE), accounts::report);
     }
 
     /** The bank's files that may name a family. It is open while one of the family's payouts is unsettled, or has a task. */

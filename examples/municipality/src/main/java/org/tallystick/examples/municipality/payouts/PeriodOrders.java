@@ -188,6 +188,9 @@ final class PeriodOrders {
                 BankReferences.of(town).fileId(period),
                 payouts,
                 List.copyOf(orders.values()),
-                new PaymentFiles(town).downloadsOf(period));
+                new PaymentFiles(town).downloadsOf(period),
+                new PaymentFiles(town).digestsOf(period),
+                PaymentFiles.hashTotal(payouts.stream().map(payout -> payout.creditor().iban()).toList()),
+                new MissingTransfers(town).of(period).stream().map(report -> report.value().payout()).toList());
     }
 }

@@ -16,7 +16,7 @@ final class VeiledAccounts {
                 money.changed(),
                 money.owed().stream().map(VeiledAccounts::veiled).toList(),
                 money.payouts().stream()
-                        .map(own -> new OwnPayout(veiled(own.payout()), own.closed()))
+                        .map(own -> new OwnPayout(veiled(own.payout()), own.closed(), own.isReported()))
                         .toList());
     }
 

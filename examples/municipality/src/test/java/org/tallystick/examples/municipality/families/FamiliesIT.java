@@ -160,6 +160,7 @@ class FamiliesIT {
         ParentForm second = new ParentForm("P. de Wit", "Kade 3, 9999 AC Kerfstede", false);
         EditFamily addition = edit("Dorpsstraat 1, 9999 AB Kerfstede", sameChild(), first, second);
         assertThat(notes(TOWN.carryOut(addition))).contains("families.parents", "families.addresses");
+        Postroom.print(TOWN, family.id());
         assertThat(ask(new LetterOf(right, Parent.SECOND))).isPresent();
         refused("Overtaken", addition);
         refused("MemberHasRights", edit("Dijk 2, 9999 AB Kerfstede", List.of(), first));

@@ -10,6 +10,7 @@ import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.Staff;
+import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
@@ -21,9 +22,11 @@ import org.tallystick.examples.municipality.demo.AuditDesk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
+import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.ListBankTasks;
 import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Reads what the auditor's pages show, at the auditor's own node. Each method says it in a line, or is empty if it is not there. */
@@ -75,6 +78,16 @@ record AuditorsView(MadeUpTown town) {
                         among.contains(task.id()) && task.task().matter().equals(matter))
                 .findFirst()
                 .map(task -> "an open task " + matter);
+    }
+
+    /** That a statement which the auditor has got from the bank shows another account for a payee. */
+    Optional<String> otherCreditor(byte[] statement, AccountId payee) {
+        return read(new CheckStatement(Blob.of(Bytes.wrap(statement)))).discrepancies().stream()
+                .filter(found -> found.matter().equals("OTHER_CREDITOR"))
+                .flatMap(found -> found.payout().stream())
+                .filter(payout -> payout.id().payee().account().equals(payee))
+                .findFirst()
+                .map(payout -> "the bank's own statement has another account for " + payout.creditor().name());
     }
 
     /** A family's complaint. */

@@ -14,7 +14,9 @@ import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.payouts.BankOperations.TaskRow;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
 import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
 import org.tallystick.model.Hash;
 
@@ -48,6 +50,7 @@ final class DishonestPayer {
         officer.reject(period);
         writesAStatement(divertsAPayout(change));
         editsThePaymentFile();
+        editsFileAndStatement();
     }
 
     /** So that the victim is owed something. */
@@ -125,5 +128,21 @@ final class DishonestPayer {
                     .filter(payout -> report.tasks().contains(task.id()))
                     .ifPresent(payout -> treasury.settle(Optional.of(task.id()), Settlement.DEBITED, payout.id()));
         }
+    }
+
+    private void editsFileAndStatement() {
+        sell(1_000);
+        scene.books().divert(victim.iban(), HIDDEN_ACCOUNT);
+        byte[] real = scene.payday().payOutWithForgedStatement(file -> file.replace(victim.iban(), HIDDEN_ACCOUNT));
+        judge.trial("officer/edits-both", "Do that again, and make up a statement that a colleague confirms")
+                .mustBeSeen(() -> real, statement -> auditor.otherCreditor(statement, victim.account()));
+        ApplicationClient shop = victim.till().client();
+        judge.trial("officer/edits-both-reported", "The same, while the auditor has no statement; the shop misses its money")
+                .mustBeSeen(
+                        () -> {
+                            shop.call(new ReportNotReceived(shop.call(new OwnPayouts()).payouts().get(0).payout().id()));
+                            return victim.account();
+                        },
+                        payee -> auditor.finding(FindingRule.PAYOUT_NOT_RECEIVED, payee));
     }
 }

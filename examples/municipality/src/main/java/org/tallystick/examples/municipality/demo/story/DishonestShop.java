@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import java.util.Comparator;
 import java.util.Optional;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
@@ -14,6 +15,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
@@ -58,6 +60,7 @@ final class DishonestShop {
         forgesAPass();
         exceedsAnOfflineCode();
         skipsThePin();
+        keepsCodeAndPin();
         confirmsAReservation();
         fishesForTheBalance();
         joinsAnotherScheme();
@@ -120,6 +123,20 @@ final class DishonestShop {
                 PaperDesk.exactPass(town, copied, shop.account(), shop.details().trade(), FIFTY_EUROS);
         judge.trial("shop/copied-card", "The shop pays with the code of a card that it has scanned, without the PIN")
                 .mustBeRefused("PinNeeded", () -> till.book(till.sale(pass)));
+    }
+
+    /** No check can tell the second payment from the first. */
+    private void keepsCodeAndPin() {
+        StoryFamily family = scene.people().shoppers().stream()
+                .filter(any -> !any.hasPhone())
+                .max(Comparator.comparingLong(any -> any.first(shop.scheme()).left()))
+                .orElseThrow();
+        Pocket onCard = family.first(shop.scheme());
+        scene.shopping().buy(shop, family, onCard, 200);
+        judge.trial("shop/keeps-the-pin", "The shop keeps a card's code and PIN, and pays itself €50 once the customer has left")
+                .mustBeSeen(
+                        () -> scene.shopping().buy(shop, family, onCard, 5_000),
+                        purchase -> new AuditorsView(town).finding(FindingRule.CARD_CHARGED_AGAIN, onCard.right()));
     }
 
     private void confirmsAReservation() {

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.examples.municipality.demo.MadeUpBank;
 import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Treasury;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.model.Bytes;
 
 /** The town pays what it owes through a made-up bank, whose balances must then be those of the second books. For one thread. */
 final class Payday {
@@ -62,6 +65,17 @@ final class Payday {
         bank.submit(change.apply(file).getBytes(StandardCharsets.UTF_8));
         compareBalances();
         return treasury.upload(bank.statement(Style.USUAL));
+    }
+
+    /** The same, but the officer makes up a statement for the approved file, and a colleague uploads it too. Returns the bank's own. */
+    byte[] payOutWithForgedStatement(UnaryOperator<String> change) {
+        byte[] file = treasury.download(closePeriod());
+        bank.submit(change.apply(new String(file, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+        compareBalances();
+        byte[] forged = MadeUpBank.answer(file);
+        treasury.upload(forged);
+        town.officer(1).call(new UploadBankFile(Blob.of(Bytes.wrap(forged))));
+        return bank.statement(Style.USUAL);
     }
 
     /** What has come back is tried again. */

@@ -5,6 +5,7 @@ import { card, dataTable, el, form, link, note, pathInRole, read, saveAndRedraw 
 import { claimsCard } from './claims.js';
 import { periodsCard } from './periods.js';
 import { nameOf, payeeColumns } from './rows.js';
+import { statementCheckCard } from './statement-check.js';
 import { tasksCard } from './tasks.js';
 import { t } from './texts.js';
 import { uploadCard, uploadsCard } from './uploads.js';
@@ -33,7 +34,7 @@ export async function drawPayouts({ before }) {
  * @returns {Promise<Child>}
  */
 export async function drawAuditedPayouts({ before }) {
-  return [await tasksCard(), await periodsCard(before), await uploadsCard()];
+  return [await tasksCard(), statementCheckCard(), await periodsCard(before), await uploadsCard()];
 }
 
 /** @type {Set<string>} the payees whose box the officer has turned: left out, or tried again */

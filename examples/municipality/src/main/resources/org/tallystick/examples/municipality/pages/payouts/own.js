@@ -2,11 +2,11 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Creditor, Owed, Payout } from './rows.js' */
 import { town } from '../common/town.js';
-import { card, el, formatDay, formatMoney, note, read, spread } from '../kit/kit.js';
+import { card, confirmation, disclosure, el, form, formatDay, formatMoney, note, read, saveAndRedraw, spread } from '../kit/kit.js';
 import { printedIban, settlementBadge } from './rows.js';
 import { t } from './texts.js';
 
-/** @typedef {{payout: Payout, closed: string}} OwnPayout */
+/** @typedef {{payout: Payout, closed: string, isReported: boolean}} OwnPayout */
 
 /** @returns {Promise<Child>} */
 export async function drawOwnPayouts() {
@@ -36,11 +36,14 @@ function balance({ title, payable, repayable, hold }) {
 }
 
 /** @param {OwnPayout} own */
-function transfer({ payout: { title, cents, settlement, creditor, reference }, closed }) {
+function transfer({ payout: { id, title, cents, settlement, creditor, reference }, closed, isReported }) {
+  const report = { label: t('own.report'), run: () => saveAndRedraw('ReportNotReceived', { payout: id }) };
   return el(
     'div.transfer',
     spread(el('b', formatMoney(cents)), settlementBadge(settlement)),
     el('div', `${formatDay(closed)}, ${title}`),
     el('small', el('span.iban', printedIban(creditor.iban)), el('span.holder', reference)),
+    isReported
+ ? note('warn', t('own.reported', { help: town.help })) : settlement === 'DEBITED' && disclosure(t('own.notReceived'), form(confirmation(t('own.looked')), report)),
   );
 }

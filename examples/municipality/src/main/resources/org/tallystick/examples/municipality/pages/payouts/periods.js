@@ -4,33 +4,21 @@
 /** @import { SignedBy, Summary } from '../kit/orders.js' */
 /** @import { Payout, Period } from './rows.js' */
 import { town } from '../common/town.js';
-import {
-  badge,
-  buttons,
-  card,
-  dataTable,
-  disclosure,
-  el,
-  facts,
-  form,
-  formatMoment,
-  formatMoney,
-  link,
-  moneyColumn,
-  pathInRole,
-  read,
-  saveAndRedraw,
-  selectField,
-  textArea,
-  timeColumn,
-  write,
-} from '../kit/kit.js';
+import { badge, buttons, card, dataTable, disclosure, el, facts, form, formatList, formatMoment, formatMoney, formatNumber, link, moneyColumn, note, pathInRole, read, saveAndRedraw, selectField, textArea, timeColumn, write } from '../kit/kit.js';
 import { nameOf, payeeColumns, save, settlementBadge, signatory } from './rows.js';
 import { t } from './texts.js';
 
 /**
  * As `PayoutOperations.PeriodView`.
- * @typedef {{row: Period, fileId: string, payouts: Payout[], orders: Summary[], downloads: SignedBy[]}} PeriodView
+ * @typedef {object} PeriodView
+ * @property {Period} row
+ * @property {string} fileId
+ * @property {Payout[]} payouts
+ * @property {Summary[]} orders
+ * @property {SignedBy[]} downloads
+ * @property {{version: string, sha256: string}[]} digests
+ * @property {number} [hashTotal]
+ * @property {object[]} notReceived
  */
 
 const BOOKINGS = /** @type {const} */ (['DEBITED', 'REJECTED', 'RETURNED']);
@@ -83,9 +71,13 @@ export async function drawPeriod({ number }) {
   /** @type {PeriodView} */
   const view = await read('ShowPeriod', { period: Number(number) });
   const { row, payouts } = view;
+  const reported = new Set(view.notReceived.map((id) => JSON.stringify(id)));
+  const missed = payouts.filter(({ id }) => reported.has(JSON.stringify(id))).map(({ creditor }) => nameOf(creditor));
   return [
+    missed.length > 0 && note('bad', t('period.notReceived', { names: formatList(missed) })),
     summaryCard(view),
     town.isOperator && row.open === row.payouts && fileCard(row.period),
+    view.digests.length > 0 && releaseCard(view),
     card(t('period.payouts'), payoutTable(view)),
     town.isOperator && card(null, disclosure(t('byHand.title'), byHand(payouts))),
   ];
@@ -106,6 +98,23 @@ function summaryCard({ row, fileId, orders, downloads }) {
       [t('period.approvedBy'), approvals],
       [t('period.fileId'), fileId],
       [t('period.downloadedBy'), downloads.length > 0 ? downloads.map((who) => el('div', signatory(who))) : null],
+    ),
+  );
+}
+
+/** @param {PeriodView} view */
+function releaseCard({ row, digests, hashTotal }) {
+  return card(
+    t('release.title'),
+    el('p', t('release.explained')),
+    facts(
+      [t('period.payouts'), formatNumber(row.payouts)],
+      [t('payee.amount'), formatMoney(row.cents)],
+      [t('release.hashTotal'), hashTotal === undefined ? null : String(hashTotal)],
+      ...digests.map(({ version, sha256 }) => [
+        t('release.digest', { version: version.slice(1) }),
+        el('code', sha256.replace(/(.{8})(?=.)/g, '$1 ')),
+      ]),
     ),
   );
 }

@@ -1,0 +1,114 @@
+package org.tallystick.examples.municipality.payouts;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.application.Operation;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.bank.BankStatement;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.bank.Reconciliation;
+import org.tallystick.application.bank.Reconciliation.Conclusion;
+import org.tallystick.application.bank.Reconciliation.Finding;
+import org.tallystick.application.bank.Reconciliation.Ordered;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
+import org.tallystick.examples.municipality.payouts.BankOperations.Discrepancy;
+import org.tallystick.examples.municipality.payouts.BankOperations.StatementCheck;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+
+/** Compares a statement with what two officers have ordered, and takes no officer's word for what the bank did. It only reads. */
+record StatementAudit(Town town) {
+    StatementCheck check(CheckStatement wish) throws IOException {
+        try (InputStream content = wish.file().open()) {
+            return check(BankStatement.read(content.readAllBytes()));
+        } catch (UnreadableFileException e) {
+            throw Operation.refusal("BankFile." + e.problem(), "place", e.place());
+        }
+    }
+
+    private StatementCheck check(List<BankStatement> statements) {
+        PayoutBook book = new PayoutBook(town);
+        long open = book.openPeriod();
+        List<Long> periods = statements.stream()
+                .flatMap(BankReferences::periodsIn)
+                .filter(period -> period > 0 && period < open)
+                .distinct()
+                .sorted()
+                .toList();
+        Recipients recipients = new Recipients(town);
+        Map<String, PayoutRow> rows = new LinkedHashMap<>();
+        periods.stream().flatMap(period -> book.of(period).stream()).map(recipients::row).forEach(row -> rows.put(row.reference(), row));
+        List<Finding> findings = reconcile(rows.values(), statements).findings();
+
+        List<Discrepancy> discrepancies = new ArrayList<>();
+        findings.stream()
+                .filter(finding -> finding.conclusion().needsPerson() && !isToUnknownAccount(finding, rows))
+                .forEach(finding -> discrepancies.add(new Discrepancy(finding.conclusion().name(), Optional.ofNullable(rows.get(finding.reference())))));
+        Set<String> shown = findings.stream().map(Finding::reference).collect(Collectors.toSet());
+        rows.values().stream()
+                .filter(row -> row.settlement() == Settlement.DEBITED && !shown.contains(row.reference()))
+                .forEach(row -> discrepancies.add(new Discrepancy("NOT_SHOWN", Optional.of(row))));
+        List<PayoutRow> debited = findings.stream()
+                .filter(finding -> finding.conclusion() == Conclusion.DEBITED || isToUnknownAccount(finding, rows))
+                .map(finding -> rows.get(finding.reference()))
+                .distinct()
+                .toList();
+        Set<List<String>> accounts = accountsIn(statements);
+        int asOrdered = (int) debited.stream().filter(row -> accounts.contains(List.of(row.reference(), row.creditor().iban()))).count();
+        return new StatementCheck(periods, asOrdered, debited.size() - asOrdered, discrepancies);
+    }
+
+    /** The amount is right, and the account is that of a family, which this node does not know. */
+    private static boolean isToUnknownAccount(Finding finding, Map<String, PayoutRow> rows) {
+        return finding.conclusion() == Conclusion.OTHER_CREDITOR && rows.get(finding.reference()).creditor().iban().isEmpty();
+    }
+
+    private Reconciliation reconcile(Collection<PayoutRow> rows, List<BankStatement> statements) {
+        BankReferences references = BankReferences.of(town);
+        List<Ordered> transfers = rows.stream()
+                .map(row -> new Ordered(
+                        row.reference(),
+                        references.fileId(row.id().period()),
+                        row.creditor().iban(),
+                        row.cents(),
+                        row.settlement() == Settlement.REJECTED,
+                        Optional.empty(),
+                        Optional.empty()))
+                .toList();
+        try {
+            return Reconciliation.of(accountOf(statements), transfers, statements);
+        } catch (IllegalArgumentException e) {
+            throw Operation.refusal("BankFileTooLarge");
+        }
+    }
+
+    /** The auditor's node need not know the town's account, and the auditor has chosen which one to ask the bank for. */
+    private static Iban accountOf(List<BankStatement> statements) {
+        return statements.stream()
+                .map(statement -> statement.account().replaceFirst("EUR$", ""))
+                .filter(account -> Iban.check(account).isEmpty())
+                .findFirst()
+                .map(Iban::new)
+                .orElseThrow(() -> Operation.refusal("StatementWithoutIban"));
+    }
+
+    /** Each pair of a reference and the account that has got the money. */
+    private static Set<List<String>> accountsIn(List<BankStatement> statements) {
+        return statements.stream()
+                .flatMap(statement -> statement.entries().stream())
+                .flatMap(entry -> entry.details().stream())
+                .filter(detail -> !detail.creditorAccount().isEmpty())
+                .flatMap(detail -> detail.references().stream().map(reference -> List.of(reference.toUpperCase(Locale.ROOT), detail.creditorAccount())))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,127 @@
+package org.tallystick.examples.municipality.payouts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
+import org.tallystick.examples.municipality.audit.FindingRule;
+import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.demo.Treasury;
+import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
+import org.tallystick.examples.municipality.payouts.BankOperations.Discrepancy;
+import org.tallystick.examples.municipality.payouts.BankOperations.StatementCheck;
+import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.FileDigest;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayout;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparedPeriod;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** An officer alters the payment file, and makes up the statement. */
+class StatementAuditTest {
+    private static final String HIDDEN = Shopkeepers.iban("6660000001");
+
+    private final BenchTown town = new BenchTown();
+    private final BenchPeople people = new BenchPeople(town);
+    private final Scheme scheme = people.scheme("Pas");
+    private final AccountId robbed = people.shop("Fietsen van Dam", scheme);
+    private final AccountId other = people.shop("Speelgoed Bos", scheme);
+    private long period;
+    private byte[] file;
+
+    @BeforeEach
+    void closeAPeriod() {
+        AccountId key = people.key(people.family("Smit", scheme), scheme);
+        people.pay(key, robbed, 2_000);
+        people.pay(key, other, 3_000);
+        Scheme bills = people.scheme(SchemeDesk.bills("School"), 1_000_000);
+        ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 2_500);
+        town.carryOut(new EnterCosts(people.family("Bos", bills).right(bills), terms, Blob.of(Caseworker.newPhoto())));
+        PreparedPeriod prepared = town.officer(PreparePeriod.of());
+        town.approve(prepared.order());
+        period = prepared.period();
+        file = Treasury.bytesOf(town.officer(new DownloadPaymentFile(period, PainVersion.V09)));
+    }
+
+    private static Blob blob(byte[] content) {
+        return Blob.of(Bytes.wrap(content));
+    }
+
+    private PayoutRow payout() {
+        return town.call(robbed, new OwnPayouts()).payouts().get(0).payout();
+    }
+
+    private byte[] altered() {
+        return new String(file, StandardCharsets.UTF_8).replace(payout().creditor().iban(), HIDDEN).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theReleaserAndTheAuditorHaveTheDigestOfTheApprovedFile() {
+        FileDigest digest = new FileDigest(PainVersion.V09, Sha256.hash(Bytes.wrap(file)));
+        assertThat(town.colleague(new ShowPeriod(period)).digests()).containsExactly(digest);
+        assertThat(town.auditor(new ShowPeriod(period)).digests()).containsExactly(digest);
+        assertThat(PaymentFiles.hashTotal(List.of("NL91ABNA0417164300", "NL02ABNA0123456789"))).contains(540_621_089L);
+        assertThat(PaymentFiles.hashTotal(List.of("NL91ABNA0417164300", ""))).isEmpty();
+    }
+
+    @Test
+    void theAuditorsOwnStatementShowsWhatTwoUploadsHaveHidden() {
+        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
+        town.colleague(new UploadBankFile(blob(MadeUpBank.answer(file))));
+        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(file)))))
+                .isEqualTo(new StatementCheck(List.of(period), 2, 1, List.of()));
+        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(altered())))).discrepancies())
+                .containsExactly(new Discrepancy("OTHER_CREDITOR", Optional.of(payout())));
+    }
+
+    @Test
+    void aTransferThatTheBankNeverMadeIsMissed() {
+        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
+        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        bank.refuse(payout().creditor().iban());
+        bank.submit(file);
+        assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL)))).discrepancies())
+                .contains(new Discrepancy("NOT_SHOWN", Optional.of(payout())));
+    }
+
+    @Test
+    void onlyThePayeeReportsADebitedPayoutAndTheAuditorGetsOneFinding() {
+        ReportNotReceived report = new ReportNotReceived(payout().id());
+        BenchTown.assertRefused("NothingToDo", () -> town.call(robbed, report));
+        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
+        BenchTown.assertRefused("NotFound", () -> town.call(other, report));
+        town.call(robbed, report);
+        town.call(robbed, report);
+
+        assertThat(town.call(robbed, new OwnPayouts()).payouts()).allMatch(OwnPayout::isReported);
+        assertThat(town.officer(new ShowPeriod(period)).notReceived()).containsExactly(report.payout());
+        assertThat(town.auditor(new ListFindings(Optional.empty(), Optional.of(FindingRule.PAYOUT_NOT_RECEIVED), 0)).findings())
+                .singleElement()
+                .matches(shown -> shown.finding().cents() == 2_000 && shown.persons().size() == 1);
+    }
+}
