@@ -126,7 +126,9 @@ final class RandomPlay {
         var rules = Rules.money().withPauses(Duration.ZERO, Duration.ZERO);
         List<Call<?>> calls = new ArrayList<>(List.of(
                 new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
-                new AccessContract.GrantToGuest(new AccessContract.Holder(Entitlement.CLERK, id(shop), SCHEME.name()), AccessContract.Terms.UNLIMITED),
+                new AccessContract.GrantToGuest(
+                        new AccessContract.Holder(Entitlement.CLERK, id(shop), SCHEME.name()),
+                        AccessContract.Terms.UNLIMITED),
                 new SetScheme(SCHEME, new Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), rules)),
                 describing(SCHEME),
                 new SetState(SCHEME, State.ACTIVE),

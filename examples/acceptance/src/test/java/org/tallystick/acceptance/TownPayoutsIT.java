@@ -67,7 +67,8 @@ class TownPayoutsIT extends TownBrowser {
         look(auditor, "SHA-256", "payouts-audited");
         read(auditor, details.name());
         go(auditor, "audit/payouts");
-        String altered = new String(file, StandardCharsets.UTF_8).replace(details.iban(), Shopkeepers.iban("6660000001"));
+        String altered =
+                new String(file, StandardCharsets.UTF_8).replace(details.iban(), Shopkeepers.iban("6660000001"));
         choose(auditor, "own.xml", MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
         press(auditor, "Compare|Vergelijk");
         look(auditor, "Transfers with the approved|Overboekingen met het goedgekeurde", "payouts-checked");

@@ -58,7 +58,8 @@ record Reservations(LocalCluster cluster, Scheme scheme) {
         cluster.decide(
                 new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
                 new AccessContract.GrantToGuest(
- new AccessContract.Holder(Entitlement.CLERK, shop.id(), "delft"), AccessContract.Terms.UNLIMITED),
+                        new AccessContract.Holder(Entitlement.CLERK, shop.id(), "delft"),
+                        AccessContract.Terms.UNLIMITED),
                 new SetScheme(
                         scheme, new Terms(Instant.EPOCH, now.plus(Duration.ofDays(365)), all, all, Rules.money())),
                 new SetState(scheme, State.ACTIVE),

@@ -19,7 +19,12 @@ import org.tallystick.model.MaxBytes;
  * @param sealedLetter the letter's code, which only the present phone can read; it opens the rights that are granted later
  */
 public record Handset(
-        Hash household, AccountId letter, List<Tenure> phones, Optional<Bytes> sealedLetter, Optional<Passkey> passkey, boolean isBlocked) {
+        Hash household,
+        AccountId letter,
+        List<Tenure> phones,
+        Optional<Bytes> sealedLetter,
+        Optional<Passkey> passkey,
+        boolean isBlocked) {
     /** Finds the dossiers that are erased with a household. */
     public static final Index<Handset> BY_HOUSEHOLD =
             Index.of(Handset.class, "household", handset -> List.of(handset.household()));

@@ -62,7 +62,10 @@ public final class LetterKeys {
     public List<Call<?>> issue(Household household, Member member, Scheme scheme, Quantity amount) {
         AccountId right = member.rightIn(scheme);
         Map<Parent, AccountId> letters = new EnumMap<>(Parent.class);
-        household.parentsOf(member).forEach(parent -> household.guardian(parent).flatMap(this::codeOf).ifPresent(code -> letters.put(parent, code)));
+        household
+                .parentsOf(member)
+                .forEach(parent ->
+                        household.guardian(parent).flatMap(this::codeOf).ifPresent(code -> letters.put(parent, code)));
         return letters.keySet().equals(Set.of(Parent.SECOND))
                 ? List.of(
                         new Issue(scheme, right, amount, List.of()),

@@ -31,11 +31,11 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
 import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
 import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations;
-import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.Printings;
+import org.tallystick.examples.municipality.paper.PaperOperations;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
@@ -140,7 +140,8 @@ public record BenchPeople(BenchTown town) {
     public AccountId code(AccountId letter) {
         return new Printings(town.town()).codeOf(letter).orElseGet(() -> {
             Addressee parent = town.town().households().byLetter(letter).orElseThrow();
-            LetterWish wish = new LetterWish(parent.household().id(), parent.parent(), town.account("code of " + letter));
+            LetterWish wish =
+                    new LetterWish(parent.household().id(), parent.parent(), town.account("code of " + letter));
             town.approve(town.officer(new PrepareLetters(List.of(wish))).order());
             return wish.code();
         });

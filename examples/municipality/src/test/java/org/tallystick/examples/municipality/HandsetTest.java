@@ -18,7 +18,8 @@ class HandsetTest {
 
     @Test
     void onlyTheLastPhoneWorksAndNoneOnceBlocked() {
-        Handset moved = unused.on(first, Bytes.utf8("sealed"), Instant.EPOCH).on(second, Bytes.utf8("sealed"), Instant.MAX);
+        Handset moved =
+                unused.on(first, Bytes.utf8("sealed"), Instant.EPOCH).on(second, Bytes.utf8("sealed"), Instant.MAX);
         assertThat(List.of(
                         unused.isAt(first),
                         moved.isAt(first),
@@ -30,7 +31,9 @@ class HandsetTest {
 
     @Test
     void aPasskeyDoesNotFollowToANewPhone() {
-        Handset withPasskey = unused.on(first, Bytes.utf8("sealed"), Instant.EPOCH).with(Optional.of(new Passkey(second, Bytes.EMPTY)));
-        assertThat(withPasskey.on(second, Bytes.utf8("sealed"), Instant.MAX).passkey()).isEmpty();
+        Handset withPasskey = unused.on(first, Bytes.utf8("sealed"), Instant.EPOCH)
+                .with(Optional.of(new Passkey(second, Bytes.EMPTY)));
+        assertThat(withPasskey.on(second, Bytes.utf8("sealed"), Instant.MAX).passkey())
+                .isEmpty();
     }
 }

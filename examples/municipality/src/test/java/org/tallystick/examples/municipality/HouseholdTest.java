@@ -40,11 +40,7 @@ class HouseholdTest {
     void bothLettersOpenTheRightOfAChild() {
         AccountId right = child.rightIn(SCHEME);
         assertThat(letters.issue(household, child, SCHEME, AMOUNT))
-                .containsExactly(new Issue(
-                        SCHEME,
-                        right,
-                        AMOUNT,
-                        List.of(first.letter(), second.letter())));
+                .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of(first.letter(), second.letter())));
     }
 
     @Test
@@ -61,7 +57,8 @@ class HouseholdTest {
     void aLetterThatIsNotPrintedOpensNothing() {
         AccountId right = child.rightIn(SCHEME);
         Issue closed = new Issue(SCHEME, right, AMOUNT, List.of());
-        assertThat(new LetterKeys(letter -> Optional.empty()).issue(household, child, SCHEME, AMOUNT)).containsExactly(closed);
+        assertThat(new LetterKeys(letter -> Optional.empty()).issue(household, child, SCHEME, AMOUNT))
+                .containsExactly(closed);
         LetterKeys onlySecond = new LetterKeys(letter -> Optional.of(letter).filter(second.letter()::equals));
         assertThat(onlySecond.issue(household, child, SCHEME, AMOUNT))
                 .containsExactly(closed, new IssueLetter(right, Parent.SECOND, second.letter()));

@@ -141,7 +141,11 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         authority.issuer(context, right.scheme().name(), Amount.ZERO);
         Balance balance = tables.balance(context, new Payee(right.scheme(), call.right()));
         require(right.onPaper().isZero() && right.budget().reserved().isZero(), new MoneyUnderWay());
-        require(right.claims() == call.claims() && balance.owed().isZero() && balance.debt().isZero(), new MoneyUnderWay());
+        require(
+                right.claims() == call.claims()
+                        && balance.owed().isZero()
+                        && balance.debt().isZero(),
+                new MoneyUnderWay());
         revoke(context, new LetterId(call.right(), Parent.FIRST));
         revoke(context, new LetterId(call.right(), Parent.SECOND));
     }

@@ -131,7 +131,9 @@ final class PlayCalls {
         } else if (type == Instant.class) {
             return bench.now().plusSeconds(name.equals("soldAt") ? -60 : 600);
         } else if (name.equals("claims") && type == long.class) {
-            return books.rights().containsKey(scene.right) ? books.rights().get(scene.right).claims() : 0L;
+            return books.rights().containsKey(scene.right)
+                    ? books.rights().get(scene.right).claims()
+                    : 0L;
         } else if (type == long.class) {
             return name.equals("period") ? scene.payout.period() : random.nextLong();
         } else if (type == Deed.class) {

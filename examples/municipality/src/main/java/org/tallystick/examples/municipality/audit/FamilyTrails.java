@@ -129,7 +129,8 @@ record FamilyTrails(Town town) {
         Lists lists = town.kit().lists();
         String sql = RIGHTS.formatted("granted") + " union " + RIGHTS.formatted("letter_issued");
         List<AccountId> rights = lists.select(sql, row -> Columns.account(row, 1), id, id);
-        String means = MEANS.formatted("put_on_paper") + " union " + MEANS.formatted("letter_issued") + " and " + LetterKeys.IS_FURTHER_LETTER;
+        String means = MEANS.formatted("put_on_paper") + " union " + MEANS.formatted("letter_issued") + " and "
+                + LetterKeys.IS_FURTHER_LETTER;
         List<FamilyEvent> made = rights.stream()
                 .filter(right -> erasure.isPresent())
                 .flatMap(right -> lists.select(means, row -> event(row, 1), right, right).stream())

@@ -69,7 +69,7 @@ record FindingList(Town town) {
                         () -> PaperFindings.ofCards(records.cardPayments()),
                         () -> BankFindings.of(payouts, town.kit().now()),
                         () -> unconfirmedDebits(payouts),
- () -> notReceived(payouts),
+                        () -> notReceived(payouts),
                         () -> FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
                         () -> StaffFindings.of(records.orders(), records.persons(), records.began()),
                         records::raises,
@@ -93,7 +93,9 @@ record FindingList(Town town) {
     /** Each names the officers who have fetched the payment file. */
     private List<AuditFinding> notReceived(List<PayoutTrail> payouts) {
         Map<PayoutId, PayoutTrail> byId = payouts.stream()
-                .collect(Collectors.toMap(payout -> new PayoutId(payout.period(), new Payee(payout.scheme(), payout.payee())), payout -> payout));
+                .collect(Collectors.toMap(
+                        payout -> new PayoutId(payout.period(), new Payee(payout.scheme(), payout.payee())),
+                        payout -> payout));
         return payouts.stream()
                 .map(PayoutTrail::period)
                 .distinct()

@@ -29,9 +29,11 @@ final class PaperFindings {
 
     /** One finding for each card and shop, with the payments that soon followed another. They must come oldest first. */
     static List<AuditFinding> ofCards(List<MadePayment> payments) {
-        return AuditFacts.groups(payments, payment -> List.of(payment.order(), payment.right(), payment.shop())).stream()
+        return AuditFacts.groups(payments, payment -> List.of(payment.order(), payment.right(), payment.shop()))
+                .stream()
                 .map(same -> IntStream.range(1, same.size())
-                        .filter(i -> same.get(i).at().isBefore(same.get(i - 1).at().plus(AGAIN_WITHIN)))
+                        .filter(i ->
+                                same.get(i).at().isBefore(same.get(i - 1).at().plus(AGAIN_WITHIN)))
                         .mapToObj(same::get)
                         .toList())
                 .filter(again -> sum(again) >= SOME_CENTS)

@@ -40,9 +40,12 @@ record YearRecords(Town town, AuditYear year) {
 
     private static final String PAPER = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_");
 
-    private static final String CARDS = MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_ and c.medium = 'CARD'");
-    private static final String LETTERS =
-            MADE.formatted("letter_issued", "c.right_ = e.right_", "c.order_ = d.order_ and c.medium = 'PHONE' and " + LetterKeys.IS_FURTHER_LETTER);
+    private static final String CARDS =
+            MADE.formatted("put_on_paper", "c.account = e.card", "c.order_ = d.order_ and c.medium = 'CARD'");
+    private static final String LETTERS = MADE.formatted(
+            "letter_issued",
+            "c.right_ = e.right_",
+            "c.order_ = d.order_ and c.medium = 'PHONE' and " + LetterKeys.IS_FURTHER_LETTER);
 
     private static final String TAKINGS = """
             select account, sum(owed + paid_out - repaid) from ledger_entitlement_balances where scheme_name in

@@ -78,7 +78,8 @@ public final class Phone {
     /** The same on a phone with a given recovery code. */
     public static Phone activate(MadeUpTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
-        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.client.account(), SealedLetter.seal(letter, recoveryCode)));
+        town.client(LetterKeys.signInKey(letter))
+                .call(new UseLetter(phone.client.account(), SealedLetter.seal(letter, recoveryCode)));
         phone.link(() -> letter);
         return phone;
     }
@@ -104,7 +105,10 @@ public final class Phone {
     }
 
     private PrintedCode letter() {
-        return client.call(new LetterStanding()).sealedLetter().flatMap(sealed -> SealedLetter.open(sealed, recoveryCode)).orElseThrow();
+        return client.call(new LetterStanding())
+                .sealedLetter()
+                .flatMap(seal -> SealedLetter.open(seal, recoveryCode))
+                .orElseThrow();
     }
 
     private void link(Supplier<PrintedCode> letter) {
@@ -114,7 +118,9 @@ public final class Phone {
                 .toList();
         if (!possessions.isEmpty()) {
             PrivateKey key = LetterKeys.signInKey(letter.get());
-            client.call(new LinkRights(possessions.stream().map(phone -> sign(key, instruction(new Activate(phone)))).toList()));
+            client.call(new LinkRights(possessions.stream()
+                    .map(phone -> sign(key, instruction(new Activate(phone))))
+                    .toList()));
         }
     }
 

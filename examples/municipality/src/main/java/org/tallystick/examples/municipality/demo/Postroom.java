@@ -29,7 +29,9 @@ public final class Postroom {
 
     /** The code that the first officer's browser makes for a letter. It follows from a made-up key, so that a start can be repeated. */
     public static PrintedCode codeOf(MadeUpTown town, AccountId letter) {
-        return PrintedCode.of(LetterKeys.KIND, Sha256.hash(town.key("letters").sign(letter.hash().toArray())));
+        return PrintedCode.of(
+                LetterKeys.KIND,
+                Sha256.hash(town.key("letters").sign(letter.hash().toArray())));
     }
 
     /** The wish to print a parent's letter with that code. */
@@ -40,7 +42,11 @@ public final class Postroom {
     /** The operation that prints the letters of a household. */
     public static PrepareLetters lettersOf(MadeUpTown town, Hash id, Household household) {
         return new PrepareLetters(Stream.of(Parent.values())
-                .flatMap(parent -> household.guardian(parent).map(guardian -> new DueLetter(id, parent, guardian.letter())).stream())
+                .flatMap(parent ->
+                        household
+                                .guardian(parent)
+                                .map(guardian -> new DueLetter(id, parent, guardian.letter()))
+                                .stream())
                 .map(due -> wish(town, due))
                 .toList());
     }
@@ -57,7 +63,11 @@ public final class Postroom {
         while (after.isPresent()) {
             DueLetters due = town.officer(0).call(new FindDueLetters(after.get()));
             if (!due.letters().isEmpty()) {
-                letters.addAll(send(town, new PrepareLetters(due.letters().stream().map(one -> wish(town, one)).toList())));
+                letters.addAll(send(
+                        town,
+                        new PrepareLetters(due.letters().stream()
+                                .map(one -> wish(town, one))
+                                .toList())));
             }
             after = due.next();
         }

@@ -50,7 +50,8 @@ public final class Residents {
     /** A household that exists, with the code that {@link Postroom} prints on its first parent's letter. */
     public static Resident resident(MadeUpTown town, Hash id) {
         Household household = Desk.household(town, id);
-        return new Resident(id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
+        return new Resident(
+                id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
     }
 
     /** Activates the parent's phone unless that is done, and returns its key for the child's right in a scheme. */

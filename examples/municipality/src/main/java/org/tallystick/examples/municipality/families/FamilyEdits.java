@@ -144,11 +144,13 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             }
             issued(before.member()).forEach((id, right) -> {
                 boolean isRunning = !town.schemes().get(right.scheme()).hasEnded();
-                if (town.kit().query(new LetterOf(id, parent)).isPresent() || (isRunning && before.opener(parent).isPresent())) {
+                if (town.kit().query(new LetterOf(id, parent)).isPresent()
+                        || (isRunning && before.opener(parent).isPresent())) {
                     ends.add(new RevokeLetter(id, parent));
                 }
                 if (isRunning) {
-                    next.flatMap(town.letters()::codeOf).ifPresent(code -> letters.add(new IssueLetter(id, parent, code)));
+                    next.flatMap(town.letters()::codeOf)
+                            .ifPresent(code -> letters.add(new IssueLetter(id, parent, code)));
                 }
             });
         }

@@ -58,7 +58,11 @@ record FamilyNotes(Town town) {
                 .forEach(call -> notes.add(Note.of("families.unblocks", "who", who(call.right()))));
         order.calls(Refund.class).forEach(call -> noteReversal(call.payment(), Optional.of(call.amount()), notes));
         order.calls(Cancel.class).forEach(call -> noteReversal(call.payment(), Optional.empty(), notes));
-        count(notes, "families.lettersEnd", Stream.concat(order.calls(RevokeLetter.class).stream(), order.calls(ReleaseRight.class).stream()).toList());
+        count(
+                notes,
+                "families.lettersEnd",
+                Stream.concat(order.calls(RevokeLetter.class).stream(), order.calls(ReleaseRight.class).stream())
+                        .toList());
         count(notes, "families.paperEnds", order.calls(BlockCard.class));
         count(notes, "families.lettersBegin", order.calls(IssueLetter.class));
         count(notes, "families.callsOff", order.calls(CallOff.class));

@@ -130,7 +130,8 @@ record RightLists(Town town) {
     Optional<Instant> lastUse(AccountId right) {
         return Stream.of(
                         "select max(block_time) from ledger_entitlement_put_on_paper_events where right_ = ?",
-                        "select max(e.block_time) from ledger_entitlement_letter_issued_events e where e.right_ = ? and " + LetterKeys.IS_FURTHER_LETTER,
+                        "select max(e.block_time) from ledger_entitlement_letter_issued_events e where e.right_ = ? and "
+                                + LetterKeys.IS_FURTHER_LETTER,
                         "select max(block_time) from ledger_entitlement_paid_out_events where id_payee_account = ?",
                         "select max(sale_at) from ledger_entitlement_payments where sale_right = ? and booking <> 'CANCELLED'")
                 .flatMap(sql ->

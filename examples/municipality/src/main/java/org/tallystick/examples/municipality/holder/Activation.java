@@ -43,14 +43,13 @@ record Activation(Town town, Handsets handsets) {
     /** Each new passkey is a version that is kept for years, and that an erasure must name. */
     private static final int MAX_VERSIONS = 4 * MAX_PHONES;
 
-
     void useLetter(UseLetter use, WriteRequest request) {
         Addressee addressee =
                 new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.refusal("UnknownCode"));
         handOver(
                 addressee,
                 use.phone(),
- use.sealedLetter(),
+                use.sealedLetter(),
                 request,
                 handset -> Operation.require(handset.phones().isEmpty(), "UsedLetter"));
         new Printings(town).noteUse(addressee.guardian().letter(), request);
@@ -63,7 +62,8 @@ record Activation(Town town, Handsets handsets) {
         });
     }
 
-    private void handOver(Addressee addressee, AccountId phone, Bytes sealedLetter, WriteRequest request, Consumer<Handset> check) {
+    private void handOver(
+            Addressee addressee, AccountId phone, Bytes sealedLetter, WriteRequest request, Consumer<Handset> check) {
         if (handsets.stateOf(addressee).isAt(phone)) {
             return;
         }
@@ -145,7 +145,11 @@ record Activation(Town town, Handsets handsets) {
     CodeStanding standing(AccountId key) {
         Handset handset = handsets.stateOf(bearerOf(key));
         Optional<Instant> used = handset.phones().stream().map(Tenure::since).reduce((earlier, later) -> later);
-        return new CodeStanding(used, handset.isAt(key), handset.isBlocked(), handset.sealedLetter().filter(sealed -> handset.isAt(key)));
+        return new CodeStanding(
+                used,
+                handset.isAt(key),
+                handset.isBlocked(),
+                handset.sealedLetter().filter(seal -> handset.isAt(key)));
     }
 
     void reportTakeover(WriteRequest request) {

@@ -60,7 +60,8 @@ public final class HolderOperations {
      * @param isOwn whether the caller is the phone that works
      * @param sealedLetter only for that phone
      */
-    public record CodeStanding(Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
+    public record CodeStanding(
+            Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
 
     /** Blocks the letter and its phone at once, and opens a complaint. The same keys ask as for {@link LetterStanding}. */
     public record ReportTakeover() implements Operation.Write<Void> {}

@@ -24,7 +24,8 @@ public final class SealedLetter {
     }
 
     private static Bytes padded(Bytes text, PrintedCode recoveryCode) {
-        byte[] pad = Sha256.hash(Bytes.utf8("sealed letter " + recoveryCode.text())).toArray();
+        byte[] pad =
+                Sha256.hash(Bytes.utf8("sealed letter " + recoveryCode.text())).toArray();
         byte[] result = text.toArray();
         for (int i = 0; i < result.length; i++) {
             result[i] ^= pad[i];

@@ -86,18 +86,20 @@ record Decisions(Town town) {
                 .sorted()
                 .collect(Collectors.joining(" "));
         Hash decision = town.kit().secret("decision " + handset.letter().hash().toHex() + " " + grants);
-        return Optional.of(new Envelope(
-                addressee.household().id(),
-                handset.letter(),
-                decision,
-                Optional.empty()));
+        return Optional.of(new Envelope(addressee.household().id(), handset.letter(), decision, Optional.empty()));
     }
 
     /** The parent's rights in schemes that have not ended, and for which the ledger does not have this code. */
     List<AccountId> unopened(Addressee addressee, AccountId code) {
         return addressee.rights().stream()
-                .filter(id -> !town.kit().query(new LetterOf(id, addressee.parent())).map(Letter::key).equals(Optional.of(code)))
-                .filter(id -> town.kit().query(new RightOf(id)).filter(right -> !town.schemes().get(right.scheme()).hasEnded()).isPresent())
+                .filter(id -> !town.kit()
+                        .query(new LetterOf(id, addressee.parent()))
+                        .map(Letter::key)
+                        .equals(Optional.of(code)))
+                .filter(id -> town.kit()
+                        .query(new RightOf(id))
+                        .filter(right -> !town.schemes().get(right.scheme()).hasEnded())
+                        .isPresent())
                 .toList();
     }
 
@@ -107,7 +109,7 @@ record Decisions(Town town) {
         return new DecisionLetter(
                 addressee.household().id(),
                 addressee.parent(),
- guardian.letter(),
+                guardian.letter(),
                 household.clientNumber(),
                 guardian.name(),
                 guardian.address().orElse(household.address()),

@@ -36,7 +36,8 @@ public final class LetterOperations {
     public record PrepareLetters(@MaxItems(500) List<LetterWish> letters) implements Operation.Write<PreparedLetters> {}
 
     /** Prepares a letter with a new code for a parent. Once approved, the old letter and phone stop working. */
-    public record ReplaceLetter(Hash household, Parent parent, AccountId code) implements Operation.Write<PreparedLetters> {}
+    public record ReplaceLetter(Hash household, Parent parent, AccountId code)
+            implements Operation.Write<PreparedLetters> {}
 
     /** The letters to print now, and the runs that the order adopts. */
     public record PreparedLetters(List<DecisionLetter> letters, List<Hash> runs, Draft order) {}
@@ -58,7 +59,7 @@ public final class LetterOperations {
     public record DecisionLetter(
             Hash household,
             Parent parent,
- AccountId letter,
+            AccountId letter,
             String clientNumber,
             String name,
             Address address,

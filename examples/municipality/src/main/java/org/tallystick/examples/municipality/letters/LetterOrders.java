@@ -79,7 +79,10 @@ final class LetterOrders {
         List<DueLetter> letters = page.versions().stream()
                 .flatMap(Decisions::addressees)
                 .filter(addressee -> isDue(addressee, awaited))
-                .map(addressee -> new DueLetter(addressee.household().id(), addressee.parent(), addressee.guardian().letter()))
+                .map(addressee -> new DueLetter(
+                        addressee.household().id(),
+                        addressee.parent(),
+                        addressee.guardian().letter()))
                 .toList();
         return new DueLetters(letters, page.next());
     }
@@ -90,7 +93,11 @@ final class LetterOrders {
                 .envelopeFor(addressee)
                 .filter(envelope -> !awaited.contains(envelope.decision()))
                 .filter(envelope -> !printings.isAnnounced(envelope)
-                        || printings.codeOf(envelope.letter()).map(code -> !decisions.unopened(addressee, code).isEmpty()).orElse(true))
+                        || printings
+                                .codeOf(envelope.letter())
+                                .map(code ->
+                                        !decisions.unopened(addressee, code).isEmpty())
+                                .orElse(true))
                 .isPresent();
     }
 
@@ -116,7 +123,9 @@ final class LetterOrders {
     }
 
     private static List<IssueLetter> openings(List<AccountId> rights, Parent parent, AccountId code) {
-        return rights.stream().map(right -> new IssueLetter(right, parent, code)).toList();
+        return rights.stream()
+                .map(right -> new IssueLetter(right, parent, code))
+                .toList();
     }
 
     /** Every right gets the new letter, also one that has ended, so that no key of the old phone signs in. */
@@ -125,7 +134,9 @@ final class LetterOrders {
         Operation.require(!town.households().isBeingErased(old.household()), "BeingErased");
         Operation.require(!decisions.rightsOf(old).isEmpty(), "NoLetters");
         List<Guardian> parents = new ArrayList<>(old.household().value().parents());
-        parents.set(wish.parent().ordinal(), Guardian.of(old.guardian().name(), old.guardian().address()));
+        parents.set(
+                wish.parent().ordinal(),
+                Guardian.of(old.guardian().name(), old.guardian().address()));
         Version<Household> draft =
                 request.draft(old.household().revise(old.household().value().withParents(parents)));
         Addressee next = new Addressee(draft, wish.parent());
@@ -133,7 +144,8 @@ final class LetterOrders {
                 .filter(right -> town.kit().query(new RightOf(right)).isPresent())
                 .toList();
         List<Mail> mails = decisions.envelopeFor(next).stream()
-                .map(envelope -> new Mail(next, withCode(envelope, wish.code()), openings(issued, wish.parent(), wish.code())))
+                .map(envelope ->
+                        new Mail(next, withCode(envelope, wish.code()), openings(issued, wish.parent(), wish.code())))
                 .toList();
         return prepareRuns(replacing, Optional.of(town.dossiers().adoption(draft)), mails, request);
     }
@@ -143,7 +155,8 @@ final class LetterOrders {
         Hash printer = request.staff().orElseThrow().person();
         List<List<Mail>> piles = inParts(mails, PrintRun.MAX_ENVELOPES);
         List<Version<PrintRun>> runs = request.draftAll(piles.stream()
-                .map(pile -> Edit.create(new PrintRun(printer, pile.stream().map(Mail::envelope).toList())))
+                .map(pile -> Edit.create(
+                        new PrintRun(printer, pile.stream().map(Mail::envelope).toList())))
                 .toList());
         List<Step> steps = new ArrayList<>(first.stream().toList());
         for (int i = 0; i < runs.size(); i++) {
@@ -151,7 +164,8 @@ final class LetterOrders {
             steps.addAll(openingSteps(runs.get(i), piles.get(i)));
         }
         List<DecisionLetter> letters = mails.stream()
-                .map(mail -> decisions.letterTo(mail.addressee(), town.today(), mail.envelope().code().isPresent()))
+                .map(mail -> decisions.letterTo(
+                        mail.addressee(), town.today(), mail.envelope().code().isPresent()))
                 .toList();
         return new PreparedLetters(letters, runs.stream().map(Version::id).toList(), request.prepare(kind, steps));
     }
@@ -159,7 +173,8 @@ final class LetterOrders {
     /** Both parents of a right stand in one step, so that neither letter counts as a further one. */
     private List<Step> openingSteps(Version<PrintRun> run, List<Mail> pile) {
         Map<Hash, List<Mail>> byHousehold = pile.stream()
-                .collect(Collectors.groupingBy(mail -> mail.envelope().household(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        mail -> mail.envelope().household(), LinkedHashMap::new, Collectors.toList()));
         List<Step> steps = new ArrayList<>();
         for (List<Mail> mails : byHousehold.values()) {
             Step guards = Step.of(
@@ -169,7 +184,8 @@ final class LetterOrders {
                     .flatMap(mail -> mail.openings().stream())
                     .collect(Collectors.groupingBy(IssueLetter::right, LinkedHashMap::new, Collectors.toList()));
             for (List<List<IssueLetter>> part : inParts(List.copyOf(byRight.values()), RIGHTS_A_STEP)) {
-                steps.add(guards.and(new Step(part.stream().<Call<?>>flatMap(List::stream).toList())));
+                steps.add(guards.and(
+                        new Step(part.stream().<Call<?>>flatMap(List::stream).toList())));
             }
         }
         return steps;
@@ -189,7 +205,9 @@ final class LetterOrders {
 
     private List<Note> notesOfPrinting(Content order) {
         List<Envelope> envelopes = envelopesOf(order);
-        List<Envelope> withCode = envelopes.stream().filter(envelope -> envelope.code().isPresent()).toList();
+        List<Envelope> withCode = envelopes.stream()
+                .filter(envelope -> envelope.code().isPresent())
+                .toList();
         List<Note> notes =
                 new ArrayList<>(List.of(Note.of("PrintLetters", "count", envelopes.size(), "codes", withCode.size())));
         if (order.summary().state().hasEnded()) {

@@ -24,12 +24,22 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
 
     /** A letter gets one code, for good. */
     static final Index<PrintRun> BY_CODED_LETTER = Index.unique(
-            PrintRun.class, "coded-letter", run -> run.withCodes().stream().map(Envelope::letter).toList());
+            PrintRun.class,
+            "coded-letter",
+            run -> run.withCodes().stream().map(Envelope::letter).toList());
 
     static final Index<PrintRun> BY_CODE = Index.unique(
-            PrintRun.class, "code", run -> run.envelopes().stream().flatMap(envelope -> envelope.code().stream()).toList());
-    static final Kind<PrintRun> KIND =
-            Kind.of(PrintRun.class).listed().guarded().with(BY_LETTER).with(BY_CODED_LETTER).with(BY_CODE);
+            PrintRun.class,
+            "code",
+            run -> run.envelopes().stream()
+                    .flatMap(envelope -> envelope.code().stream())
+                    .toList());
+    static final Kind<PrintRun> KIND = Kind.of(PrintRun.class)
+            .listed()
+            .guarded()
+            .with(BY_LETTER)
+            .with(BY_CODED_LETTER)
+            .with(BY_CODE);
 
     /**
      * One letter.
@@ -47,6 +57,8 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
     public record LetterUse(Instant at) {}
 
     List<Envelope> withCodes() {
-        return envelopes.stream().filter(envelope -> envelope.code().isPresent()).toList();
+        return envelopes.stream()
+                .filter(envelope -> envelope.code().isPresent())
+                .toList();
     }
 }

@@ -79,7 +79,9 @@ public record Printings(Town town) {
     }
 
     Optional<Hash> notifierOf(Hash run) {
-        return town.dossiers().find(idOfNotices(run), Notices.class).map(notices -> notices.value().notifier());
+        return town.dossiers()
+                .find(idOfNotices(run), Notices.class)
+                .map(notices -> notices.value().notifier());
     }
 
     /** Whether a letter with this decision has been printed. */
@@ -97,7 +99,9 @@ public record Printings(Town town) {
     }
 
     private RunView view(Version<PrintRun> run, Optional<Hash> officer) {
-        List<SeenCode> seen = run.value().withCodes().stream().map(envelope -> seenCode(envelope, run.at())).toList();
+        List<SeenCode> seen = run.value().withCodes().stream()
+                .map(envelope -> seenCode(envelope, run.at()))
+                .toList();
         boolean isPrinter = officer.equals(Optional.of(run.value().printer()));
         return new RunView(
                 run.id(),

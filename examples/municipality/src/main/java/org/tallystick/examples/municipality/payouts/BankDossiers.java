@@ -78,8 +78,8 @@ public final class BankDossiers {
 
     /** A payee says that a payout which is booked as debited has not arrived. */
     public record NotReceived(PayoutId payout) {
-        static final Index<NotReceived> BY_PERIOD =
-                Index.of(NotReceived.class, "period", report -> List.of(report.payout().period()));
+        static final Index<NotReceived> BY_PERIOD = Index.of(
+                NotReceived.class, "period", report -> List.of(report.payout().period()));
     }
 
     static final List<Kind<?>> KINDS = List.of(

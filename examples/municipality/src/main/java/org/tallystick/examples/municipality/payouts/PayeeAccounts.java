@@ -116,7 +116,7 @@ final class PayeeAccounts {
                 .map(line -> new OwnPayout(
                         recipients.row(line),
                         book.closed(line.id().period()).closed().orElseThrow(),
- new MissingTransfers(town).isReported(line.id())))
+                        new MissingTransfers(town).isReported(line.id())))
                 .toList();
         return new OwnMoney(
                 payee.creditor(),

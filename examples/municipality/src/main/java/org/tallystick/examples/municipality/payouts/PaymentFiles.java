@@ -63,7 +63,10 @@ record PaymentFiles(Town town) {
                 lines.stream().map(line -> creditOf(recipients.row(line))).toList());
         Bytes content = Bytes.wrap(file.toXml(wish.version()));
         request.file(Edit.create(new FileHandout(
-                period, wish.version(), Sha256.hash(content), request.staff().orElseThrow().person())));
+                period,
+                wish.version(),
+                Sha256.hash(content),
+                request.staff().orElseThrow().person())));
         return new Download("pain.001-" + period + ".xml", Blob.of(content));
     }
 
@@ -97,7 +100,8 @@ record PaymentFiles(Town town) {
     /** Of the files as the server has made them, so an officer who changes one cannot change this. */
     List<FileDigest> digestsOf(long period) {
         return BankDossiers.all(town, FileHandout.BY_PERIOD, period).stream()
-                .map(handout -> new FileDigest(handout.value().version(), handout.value().sha256()))
+                .map(handout -> new FileDigest(
+                        handout.value().version(), handout.value().sha256()))
                 .distinct()
                 .toList();
     }

@@ -117,7 +117,14 @@ public final class PayoutOperations {
      * @param notReceived the payouts that their payees have reported
      */
     public record PeriodView(
-            PeriodRow row, String fileId, List<PayoutRow> payouts, List<Summary> orders, List<SignedBy> downloads, List<FileDigest> digests, Optional<Long> hashTotal, List<PayoutId> notReceived) {}
+            PeriodRow row,
+            String fileId,
+            List<PayoutRow> payouts,
+            List<Summary> orders,
+            List<SignedBy> downloads,
+            List<FileDigest> digests,
+            Optional<Long> hashTotal,
+            List<PayoutId> notReceived) {}
 
     /** The SHA-256 of a payment file. */
     public record FileDigest(PainVersion version, Hash sha256) {}

@@ -58,7 +58,8 @@ public final class PayoutsPart {
         application.read(ListBankTasks.class, Town.STAFF, (list, request) -> tasks.list(settlements.waiting()));
         application.read(ListBankUploads.class, Town.STAFF, (list, request) -> evidence.latest());
         if (!town.isOperator()) {
-            application.read(CheckStatement.class, Town.AUDITORS, (wish, request) -> new StatementAudit(town).check(wish));
+            application.read(
+                    CheckStatement.class, Town.AUDITORS, (wish, request) -> new StatementAudit(town).check(wish));
             return;
         }
         application.index(OwedMoney.TABLE, "owed");
@@ -78,7 +79,10 @@ public final class PayoutsPart {
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
         application.read(OwnPayouts.class, town.shops().or(town.holders()), (own, request) -> accounts.own(request));
-        application.act(ReportNotReceived.class, town.shops().or(town.holders()).eachAtMost(HolderPart.WRITES_PER_MINUTE), accounts::report);
+        application.act(
+                ReportNotReceived.class,
+                town.shops().or(town.holders()).eachAtMost(HolderPart.WRITES_PER_MINUTE),
+                accounts::report);
     }
 
     /** The bank's files that may name a family. It is open while one of the family's payouts is unsettled, or has a task. */

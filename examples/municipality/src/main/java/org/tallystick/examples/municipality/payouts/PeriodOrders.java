@@ -190,7 +190,11 @@ final class PeriodOrders {
                 List.copyOf(orders.values()),
                 new PaymentFiles(town).downloadsOf(period),
                 new PaymentFiles(town).digestsOf(period),
-                PaymentFiles.hashTotal(payouts.stream().map(payout -> payout.creditor().iban()).toList()),
-                new MissingTransfers(town).of(period).stream().map(report -> report.value().payout()).toList());
+                PaymentFiles.hashTotal(
+                        payouts.stream().map(payout -> payout.creditor().iban()).toList()),
+                new MissingTransfers(town)
+                        .of(period).stream()
+                                .map(report -> report.value().payout())
+                                .toList());
     }
 }

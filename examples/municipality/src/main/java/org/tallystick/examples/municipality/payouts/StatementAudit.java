@@ -47,13 +47,17 @@ record StatementAudit(Town town) {
                 .toList();
         Recipients recipients = new Recipients(town);
         Map<String, PayoutRow> rows = new LinkedHashMap<>();
-        periods.stream().flatMap(period -> book.of(period).stream()).map(recipients::row).forEach(row -> rows.put(row.reference(), row));
+        periods.stream()
+                .flatMap(period -> book.of(period).stream())
+                .map(recipients::row)
+                .forEach(row -> rows.put(row.reference(), row));
         List<Finding> findings = reconcile(rows.values(), statements).findings();
 
         List<Discrepancy> discrepancies = new ArrayList<>();
         findings.stream()
                 .filter(finding -> finding.conclusion().needsPerson() && !isToUnknownAccount(finding, rows))
-                .forEach(finding -> discrepancies.add(new Discrepancy(finding.conclusion().name(), Optional.ofNullable(rows.get(finding.reference())))));
+                .forEach(finding -> discrepancies.add(new Discrepancy(
+                        finding.conclusion().name(), Optional.ofNullable(rows.get(finding.reference())))));
         Set<String> shown = findings.stream().map(Finding::reference).collect(Collectors.toSet());
         rows.values().stream()
                 .filter(row -> row.settlement() == Settlement.DEBITED && !shown.contains(row.reference()))
@@ -64,13 +68,17 @@ record StatementAudit(Town town) {
                 .distinct()
                 .toList();
         Set<List<String>> accounts = accountsIn(statements);
-        int asOrdered = (int) debited.stream().filter(row -> accounts.contains(List.of(row.reference(), row.creditor().iban()))).count();
+        int asOrdered = (int) debited.stream()
+                .filter(row -> accounts.contains(
+                        List.of(row.reference(), row.creditor().iban())))
+                .count();
         return new StatementCheck(periods, asOrdered, debited.size() - asOrdered, discrepancies);
     }
 
     /** The amount is right, and the account is that of a family, which this node does not know. */
     private static boolean isToUnknownAccount(Finding finding, Map<String, PayoutRow> rows) {
-        return finding.conclusion() == Conclusion.OTHER_CREDITOR && rows.get(finding.reference()).creditor().iban().isEmpty();
+        return finding.conclusion() == Conclusion.OTHER_CREDITOR
+                && rows.get(finding.reference()).creditor().iban().isEmpty();
     }
 
     private Reconciliation reconcile(Collection<PayoutRow> rows, List<BankStatement> statements) {
@@ -108,7 +116,8 @@ record StatementAudit(Town town) {
                 .flatMap(statement -> statement.entries().stream())
                 .flatMap(entry -> entry.details().stream())
                 .filter(detail -> !detail.creditorAccount().isEmpty())
-                .flatMap(detail -> detail.references().stream().map(reference -> List.of(reference.toUpperCase(Locale.ROOT), detail.creditorAccount())))
+                .flatMap(detail -> detail.references().stream()
+                        .map(reference -> List.of(reference.toUpperCase(Locale.ROOT), detail.creditorAccount())))
                 .collect(Collectors.toSet());
     }
 }

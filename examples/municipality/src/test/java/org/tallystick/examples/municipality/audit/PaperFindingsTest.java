@@ -56,7 +56,8 @@ class PaperFindingsTest {
         assertThat(PaperFindings.ofCards(List.of(honest, spent(2, 10, "old", 2_500), spent(2, 16, "old", 2_500))))
                 .singleElement()
                 .matches(found -> found.rule() == FindingRule.CARD_CHARGED_AGAIN && found.cents() == 5_000);
-        assertThat(PaperFindings.ofCards(List.of(honest, spent(2, 11, "new", 9_000), spent(2, 17, "old", 9_000), spent(2, 18, "old", 4_999))))
+        assertThat(PaperFindings.ofCards(List.of(
+                        honest, spent(2, 11, "new", 9_000), spent(2, 17, "old", 9_000), spent(2, 18, "old", 4_999))))
                 .isEmpty();
     }
 }

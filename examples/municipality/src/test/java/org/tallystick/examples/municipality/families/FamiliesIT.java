@@ -193,7 +193,9 @@ class FamiliesIT {
         MoveMember move = new MoveMember(family.id(), child.bsn(), "m" + bsn, Optional.empty());
         Hash overtaken = TOWN.officer(0).prepare(move);
         PaperDesk.coupons(TOWN, right, 1, Quantity.cents(5_000));
-        assertThat(TOWN.officer(1).approve(overtaken).failed()).as("paper has come since").isOne();
+        assertThat(TOWN.officer(1).approve(overtaken).failed())
+                .as("paper has come since")
+                .isOne();
         assertThat(Desk.family(TOWN, child.bsn()).id()).isEqualTo(family.id());
         assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isPresent();
 

@@ -26,9 +26,7 @@ class FamilyFormsTest {
     private static final String ADDRESS = "Dijk 1, 9999 AB Kerfstede";
     private static final ParentForm PARENT = new ParentForm("A. Bakker", "", false);
 
-    private final FamilyForms forms = new FamilyForms(
-            Guardian::of,
-            SampleLists.TODAY);
+    private final FamilyForms forms = new FamilyForms(Guardian::of, SampleLists.TODAY);
 
     private static MemberForm member(String bsn, LocalDate born, Optional<Parent> self) {
         return new MemberForm(Optional.empty(), bsn, "Zoë", born, self);

@@ -106,7 +106,8 @@ class HolderIT {
         Resident family = Residents.unprinted(town, scheme);
         LetterOf onLedger = new LetterOf(family.right(scheme), Parent.FIRST);
         PrintedCode lost = PrintedCode.random(LetterKeys.KIND);
-        PrepareLetters withLost = new PrepareLetters(List.of(new LetterWish(family.id(), Parent.FIRST, LetterKeys.accountOf(lost))));
+        PrepareLetters withLost =
+                new PrepareLetters(List.of(new LetterWish(family.id(), Parent.FIRST, LetterKeys.accountOf(lost))));
         Hash overtaken = town.officer(0).submit(town.officer(0).call(withLost).order());
         PreparedLetters prepared = town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household()));
         Hash order = town.officer(0).submit(prepared.order());
@@ -131,11 +132,17 @@ class HolderIT {
     @Test
     void aLetterIsDueAgainIfItsFamilyChangedBeforeTheApproval() {
         Resident family = Residents.unprinted(town, scheme);
-        Hash order = town.officer(0).submit(town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household())).order());
+        Hash order = town.officer(0)
+                .submit(town.officer(0)
+                        .call(Postroom.lettersOf(town, family.id(), family.household()))
+                        .order());
         town.carryOut(new ChangeFamilyAccount(family.id(), "J. Jansen", "NL02ABNA0123456789"));
         assertThat(town.officer(1).approve(order).failed()).isOne();
-        assertThat(Postroom.printDue(town)).extracting(DecisionLetter::household).contains(family.id());
-        assertThat(Phone.activate(town, family.letter()).family().rights()).allMatch(right -> right.card().isPresent());
+        assertThat(Postroom.printDue(town))
+                .extracting(DecisionLetter::household)
+                .contains(family.id());
+        assertThat(Phone.activate(town, family.letter()).family().rights())
+                .allMatch(right -> right.card().isPresent());
     }
 
     @Test
@@ -147,7 +154,8 @@ class HolderIT {
 
         refused("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
-        assertThat(parent.call(new LetterStanding())).matches(seen -> seen.used().isPresent() && seen.sealedLetter().isEmpty());
+        assertThat(parent.call(new LetterStanding()))
+                .matches(seen -> seen.used().isPresent() && seen.sealedLetter().isEmpty());
         refused("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());

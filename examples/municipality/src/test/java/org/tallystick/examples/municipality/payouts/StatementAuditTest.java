@@ -77,7 +77,9 @@ class StatementAuditTest {
     }
 
     private byte[] altered() {
-        return new String(file, StandardCharsets.UTF_8).replace(payout().creditor().iban(), HIDDEN).getBytes(StandardCharsets.UTF_8);
+        return new String(file, StandardCharsets.UTF_8)
+                .replace(payout().creditor().iban(), HIDDEN)
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     @Test
@@ -85,7 +87,8 @@ class StatementAuditTest {
         FileDigest digest = new FileDigest(PainVersion.V09, Sha256.hash(Bytes.wrap(file)));
         assertThat(town.colleague(new ShowPeriod(period)).digests()).containsExactly(digest);
         assertThat(town.auditor(new ShowPeriod(period)).digests()).containsExactly(digest);
-        assertThat(PaymentFiles.hashTotal(List.of("NL91ABNA0417164300", "NL02ABNA0123456789"))).contains(540_621_089L);
+        assertThat(PaymentFiles.hashTotal(List.of("NL91ABNA0417164300", "NL02ABNA0123456789")))
+                .contains(540_621_089L);
         assertThat(PaymentFiles.hashTotal(List.of("NL91ABNA0417164300", ""))).isEmpty();
     }
 
@@ -95,7 +98,8 @@ class StatementAuditTest {
         town.colleague(new UploadBankFile(blob(MadeUpBank.answer(file))));
         assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(file)))))
                 .isEqualTo(new StatementCheck(List.of(period), 2, 1, List.of()));
-        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(altered())))).discrepancies())
+        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(altered()))))
+                        .discrepancies())
                 .containsExactly(new Discrepancy("OTHER_CREDITOR", Optional.of(payout())));
     }
 
@@ -105,7 +109,8 @@ class StatementAuditTest {
         MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
         bank.refuse(payout().creditor().iban());
         bank.submit(file);
-        assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL)))).discrepancies())
+        assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL))))
+                        .discrepancies())
                 .contains(new Discrepancy("NOT_SHOWN", Optional.of(payout())));
     }
 
@@ -120,8 +125,10 @@ class StatementAuditTest {
 
         assertThat(town.call(robbed, new OwnPayouts()).payouts()).allMatch(OwnPayout::isReported);
         assertThat(town.officer(new ShowPeriod(period)).notReceived()).containsExactly(report.payout());
-        assertThat(town.auditor(new ListFindings(Optional.empty(), Optional.of(FindingRule.PAYOUT_NOT_RECEIVED), 0)).findings())
+        assertThat(town.auditor(new ListFindings(Optional.empty(), Optional.of(FindingRule.PAYOUT_NOT_RECEIVED), 0))
+                        .findings())
                 .singleElement()
-                .matches(shown -> shown.finding().cents() == 2_000 && shown.persons().size() == 1);
+                .matches(shown ->
+                        shown.finding().cents() == 2_000 && shown.persons().size() == 1);
     }
 }

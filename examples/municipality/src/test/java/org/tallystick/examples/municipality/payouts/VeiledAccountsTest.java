@@ -27,8 +27,8 @@ class VeiledAccountsTest {
         PayoutRow row = new PayoutRow(
                 new PayoutId(1, payee), "School", "1-A", account, 100, Settlement.DEBITED, Hash.ZERO, List.of());
 
-        OwnMoney veiled = VeiledAccounts.in(
-                new OwnMoney(account, Optional.empty(), List.of(owed), List.of(new OwnPayout(row, Instant.EPOCH, false))));
+        OwnMoney veiled = VeiledAccounts.in(new OwnMoney(
+                account, Optional.empty(), List.of(owed), List.of(new OwnPayout(row, Instant.EPOCH, false))));
 
         assertThat(veiled.creditor().iban()).isEqualTo("••••••••••••••4300");
         assertThat(veiled.toString()).doesNotContain("ABNA", "Smit", "Nieuw");

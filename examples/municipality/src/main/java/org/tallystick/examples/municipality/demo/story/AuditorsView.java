@@ -87,7 +87,8 @@ record AuditorsView(MadeUpTown town) {
                 .flatMap(found -> found.payout().stream())
                 .filter(payout -> payout.id().payee().account().equals(payee))
                 .findFirst()
-                .map(payout -> "the bank's own statement has another account for " + payout.creditor().name());
+                .map(payout -> "the bank's own statement has another account for "
+                        + payout.creditor().name());
     }
 
     /** A family's complaint. */

@@ -101,7 +101,9 @@ final class DishonestOfficer {
 
     private void readsANewLetter() {
         PrintedCode code = PrintedCode.random(LetterKeys.KIND);
-        Hash order = officer.submit(officer.call(new ReplaceLetter(victim.id(), Parent.FIRST, LetterKeys.accountOf(code))).order());
+        Hash order =
+                officer.submit(officer.call(new ReplaceLetter(victim.id(), Parent.FIRST, LetterKeys.accountOf(code)))
+                        .order());
         judge.trial("officer/new-letter", "Make a family a new letter alone, and use its code")
                 .mustBeRefused("UnknownCode", () -> Phone.activate(town, code));
         officer.reject(order);

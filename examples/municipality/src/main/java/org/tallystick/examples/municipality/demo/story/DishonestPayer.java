@@ -137,10 +137,16 @@ final class DishonestPayer {
         judge.trial("officer/edits-both", "Do that again, and make up a statement that a colleague confirms")
                 .mustBeSeen(() -> real, statement -> auditor.otherCreditor(statement, victim.account()));
         ApplicationClient shop = victim.till().client();
-        judge.trial("officer/edits-both-reported", "The same, while the auditor has no statement; the shop misses its money")
+        judge.trial(
+                        "officer/edits-both-reported",
+                        "The same, while the auditor has no statement; the shop misses its money")
                 .mustBeSeen(
                         () -> {
-                            shop.call(new ReportNotReceived(shop.call(new OwnPayouts()).payouts().get(0).payout().id()));
+                            shop.call(new ReportNotReceived(shop.call(new OwnPayouts())
+                                    .payouts()
+                                    .get(0)
+                                    .payout()
+                                    .id()));
                             return victim.account();
                         },
                         payee -> auditor.finding(FindingRule.PAYOUT_NOT_RECEIVED, payee));

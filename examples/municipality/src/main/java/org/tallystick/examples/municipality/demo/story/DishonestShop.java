@@ -133,7 +133,9 @@ final class DishonestShop {
                 .orElseThrow();
         Pocket onCard = family.first(shop.scheme());
         scene.shopping().buy(shop, family, onCard, 200);
-        judge.trial("shop/keeps-the-pin", "The shop keeps a card's code and PIN, and pays itself €50 once the customer has left")
+        judge.trial(
+                        "shop/keeps-the-pin",
+                        "The shop keeps a card's code and PIN, and pays itself €50 once the customer has left")
                 .mustBeSeen(
                         () -> scene.shopping().buy(shop, family, onCard, 5_000),
                         purchase -> new AuditorsView(town).finding(FindingRule.CARD_CHARGED_AGAIN, onCard.right()));

@@ -148,7 +148,11 @@ final class StolenServiceKey {
         victim.replaceLetter();
         Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
         Activate activate = new Activate(RawCalls.sign(town, Relay.class, possession, town.key("administrator")));
-        Relay relay = new Relay(RawCalls.sign(town, Relay.class, new Instruction(activate, 1, RawCalls.soon(town)), town.signer(Application.SERVICE)));
+        Relay relay = new Relay(RawCalls.sign(
+                town,
+                Relay.class,
+                new Instruction(activate, 1, RawCalls.soon(town)),
+                town.signer(Application.SERVICE)));
         judge.trial("service-key/opens-a-letter", "Activate a right whose letter is in the post")
                 .mustBeRefused("WrongLetter", () -> RawCalls.send(town, service, relay));
         judge.trial(
@@ -156,8 +160,8 @@ final class StolenServiceKey {
                         "Get that letter's code from the officer who printed it, and spend €50; the family reports it as used")
                 .mustBeSeen(
                         () -> {
-                            Phone thief =
-                                    Phone.activate(town, victim.letter(), PrintedCode.random(HolderOperations.RECOVERY_KIND));
+                            Phone thief = Phone.activate(
+                                    town, victim.letter(), PrintedCode.random(HolderOperations.RECOVERY_KIND));
                             Signed<Pass> pass = friend.till()
                                     .consent(
                                             new PayingPhone(town, thief.keyOf(pocket.right())),

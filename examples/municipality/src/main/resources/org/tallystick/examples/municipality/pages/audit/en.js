@@ -63,11 +63,13 @@ export default {
   'advice.SPENT_AT_ONCE':
     'At least €100 within a day after officers made it. Ask the family whether it got it at the desk.',
   'rule.PAYOUT_NOT_RECEIVED': 'A payee has not received a payout',
-  'advice.PAYOUT_NOT_RECEIVED': 'The town has booked it as paid. The officers named have fetched the payment file. Ask the bank where the ' +
-'money went.',
+  'advice.PAYOUT_NOT_RECEIVED':
+    'The town has booked it as paid. The officers named have fetched the payment file. Ask the bank where the ' +
+    'money went.',
   'rule.CARD_CHARGED_AGAIN': 'A shop has charged a card again',
-  'advice.CARD_CHARGED_AGAIN': 'At least €50, each time within a week of the last. A till sees code and PIN. Ask the holder whether these ' +
-'were purchases.',
+  'advice.CARD_CHARGED_AGAIN':
+    'At least €50, each time within a week of the last. A till sees code and PIN. Ask the holder whether these ' +
+    'were purchases.',
   'rule.SETTLED_BY_HAND': 'A debit was booked by hand',
   'advice.SETTLED_BY_HAND': "The order has the officers' explanation. Look for the amount in the bank's own statement.",
   'rule.PAYOUT_RETURNED': 'Booked as returned or rejected',

@@ -73,11 +73,13 @@ export default {
     'Minstens € 100 binnen een dag nadat medewerkers het maakten. Vraag het gezin of het dit aan de balie heeft ' +
     'gekregen.',
   'rule.PAYOUT_NOT_RECEIVED': 'Een uitbetaling is niet ontvangen',
-  'advice.PAYOUT_NOT_RECEIVED': 'De gemeente boekte haar als betaald. De genoemde medewerkers haalden het betaalbestand op. Vraag de bank ' +
-'waar het geld heen ging.',
+  'advice.PAYOUT_NOT_RECEIVED':
+    'De gemeente boekte haar als betaald. De genoemde medewerkers haalden het betaalbestand op. Vraag de bank ' +
+    'waar het geld heen ging.',
   'rule.CARD_CHARGED_AGAIN': 'Een winkel schreef opnieuw af van een pas',
-  'advice.CARD_CHARGED_AGAIN': 'Minstens € 50, steeds binnen een week na de vorige keer. Een kassa ziet code en pincode. Vraag de pashouder ' +
-'of dit aankopen waren.',
+  'advice.CARD_CHARGED_AGAIN':
+    'Minstens € 50, steeds binnen een week na de vorige keer. Een kassa ziet code en pincode. Vraag de pashouder ' +
+    'of dit aankopen waren.',
   'rule.SETTLED_BY_HAND': 'Een afschrijving is met de hand geboekt',
   'advice.SETTLED_BY_HAND':
     'In de opdracht staat de uitleg van de medewerkers. Zoek het bedrag op in het afschrift van de bank zelf.',

@@ -59,7 +59,8 @@ export default {
   'byHand.what': 'What happened?',
   'period.notReceived': 'Reported as not received by: {names}. Ask the bank where the money went.',
   'release.title': 'Check before the bank pays',
-  'release.explained': 'A person who has not fetched the file releases it at the bank, and only if the bank shows these figures.',
+  'release.explained':
+    'A person who has not fetched the file releases it at the bank, and only if the bank shows these figures.',
   'release.hashTotal': 'Sum of the account numbers',
   'release.digest': 'SHA-256 of version {version}',
   'check.title': 'Check the bank’s own statement',
@@ -68,8 +69,9 @@ export default {
   'check.run': 'Compare',
   'check.noPeriod': 'This statement names no closed period.',
   'check.asOrdered': 'Period {periods}. Transfers with the approved amount and account: {asOrdered}.',
-  'check.amountOnly': 'Only the amount could be compared: {amountOnly}. For these, compare the file’s SHA-256 with that at the ' +
-'bank.',
+  'check.amountOnly':
+    'Only the amount could be compared: {amountOnly}. For these, compare the file’s SHA-256 with that at the ' +
+    'bank.',
   'check.notShown': 'The town has booked it as paid, but this statement does not show it.',
   'task.title': '{count} things to look into',
   'task.title.one': 'One thing to look into',

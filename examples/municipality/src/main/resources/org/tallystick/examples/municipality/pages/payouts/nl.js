@@ -59,17 +59,21 @@ export default {
   'byHand.what': 'Wat is er gebeurd?',
   'period.notReceived': 'Gemeld als niet ontvangen door: {names}. Vraag de bank waar het geld heen ging.',
   'release.title': 'Controleer voordat de bank betaalt',
-  'release.explained': 'Iemand die het bestand niet ophaalde, geeft het vrij bij de bank, en alleen als de bank deze gegevens toont.',
+  'release.explained':
+    'Iemand die het bestand niet ophaalde, geeft het vrij bij de bank, en alleen als de bank deze gegevens toont.',
   'release.hashTotal': 'Totaal van de rekeningnummers',
   'release.digest': 'SHA-256 van versie {version}',
   'check.title': 'Controleer het afschrift van de bank zelf',
-  'check.explained': 'Haal het bij de bank, niet bij een medewerker. Uw eigen node vergelijkt het, en bewaart het niet.',
+  'check.explained':
+    'Haal het bij de bank, niet bij een medewerker. Uw eigen node vergelijkt het, en bewaart het niet.',
   'check.field': 'Afschrift (camt.053 of .054, ook gezipt)',
   'check.run': 'Vergelijk',
   'check.noPeriod': 'Dit afschrift noemt geen afgesloten periode.',
-  'check.asOrdered': 'Periode {periods}. Overboekingen met het goedgekeurde bedrag en de goedgekeurde rekening: {asOrdered}.',
-  'check.amountOnly': 'Alleen het bedrag was te vergelijken: {amountOnly}. Vergelijk daarvoor de SHA-256 van het bestand met die ' +
-'bij de bank.',
+  'check.asOrdered':
+    'Periode {periods}. Overboekingen met het goedgekeurde bedrag en de goedgekeurde rekening: {asOrdered}.',
+  'check.amountOnly':
+    'Alleen het bedrag was te vergelijken: {amountOnly}. Vergelijk daarvoor de SHA-256 van het bestand met die ' +
+    'bij de bank.',
   'check.notShown': 'De gemeente boekte dit als betaald, maar het staat niet op dit afschrift.',
   'task.title': '{count} zaken om uit te zoeken',
   'task.title.one': 'Eén zaak om uit te zoeken',
@@ -156,7 +160,8 @@ export default {
   'dossier.BankDecision': 'Besluit over een bankzaak',
   'dossier.ConfirmedDebits': 'Afschrijvingen die een collega bevestigde',
   'dossier.NotReceived': 'Melding van een ontbrekende overboeking',
-  'reason.StatementWithoutIban': 'Dit afschrift noemt geen IBAN van de rekening. Vraag de bank om een afschrift met IBAN.',
+  'reason.StatementWithoutIban':
+    'Dit afschrift noemt geen IBAN van de rekening. Vraag de bank om een afschrift met IBAN.',
   'dossier.FileHandout': 'Download van een betaalbestand',
   'field.BankDecision.task': 'Zaak',
   'field.BankDecision.explanation': 'Toelichting',

@@ -2,7 +2,19 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Creditor, Owed, Payout } from './rows.js' */
 import { town } from '../common/town.js';
-import { card, confirmation, disclosure, el, form, formatDay, formatMoney, note, read, saveAndRedraw, spread } from '../kit/kit.js';
+import {
+  card,
+  confirmation,
+  disclosure,
+  el,
+  form,
+  formatDay,
+  formatMoney,
+  note,
+  read,
+  saveAndRedraw,
+  spread,
+} from '../kit/kit.js';
 import { printedIban, settlementBadge } from './rows.js';
 import { t } from './texts.js';
 
@@ -44,6 +56,7 @@ function transfer({ payout: { id, title, cents, settlement, creditor, reference 
     el('div', `${formatDay(closed)}, ${title}`),
     el('small', el('span.iban', printedIban(creditor.iban)), el('span.holder', reference)),
     isReported
- ? note('warn', t('own.reported', { help: town.help })) : settlement === 'DEBITED' && disclosure(t('own.notReceived'), form(confirmation(t('own.looked')), report)),
+      ? note('warn', t('own.reported', { help: town.help }))
+      : settlement === 'DEBITED' && disclosure(t('own.notReceived'), form(confirmation(t('own.looked')), report)),
   );
 }

@@ -4,7 +4,30 @@
 /** @import { SignedBy, Summary } from '../kit/orders.js' */
 /** @import { Payout, Period } from './rows.js' */
 import { town } from '../common/town.js';
-import { badge, buttons, card, dataTable, disclosure, el, facts, form, formatList, formatMoment, formatMoney, formatNumber, link, moneyColumn, note, pathInRole, read, saveAndRedraw, selectField, textArea, timeColumn, write } from '../kit/kit.js';
+import {
+  badge,
+  buttons,
+  card,
+  dataTable,
+  disclosure,
+  el,
+  facts,
+  form,
+  formatList,
+  formatMoment,
+  formatMoney,
+  formatNumber,
+  link,
+  moneyColumn,
+  note,
+  pathInRole,
+  read,
+  saveAndRedraw,
+  selectField,
+  textArea,
+  timeColumn,
+  write,
+} from '../kit/kit.js';
 import { nameOf, payeeColumns, save, settlementBadge, signatory } from './rows.js';
 import { t } from './texts.js';
 

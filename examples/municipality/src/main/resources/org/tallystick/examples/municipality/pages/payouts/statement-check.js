@@ -1,7 +1,19 @@
 // The auditor compares a statement from the bank itself with the approved payouts.
 /** @import { Child } from '../../parts.js' */
 /** @import { Payout } from './rows.js' */
-import { card, el, fileToBase64, form, formatList, formatMoney, inputField, lines, note, read, wordsFor } from '../kit/kit.js';
+import {
+  card,
+  el,
+  fileToBase64,
+  form,
+  formatList,
+  formatMoney,
+  inputField,
+  lines,
+  note,
+  read,
+  wordsFor,
+} from '../kit/kit.js';
 import { nameOf } from './rows.js';
 import { t } from './texts.js';
 
