@@ -78,7 +78,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
         RETURN_WITHOUT_DEBIT,
         /** A credit names our transfer but is not marked as a return, or a debit is marked as one. */
         UNCLEAR_DIRECTION,
-        /** The entry names no single transfer, but has our file's id, an open total, or a creditor and its amount. */
+        /** The entry names no single transfer, but has our file's id, an unpaid total, or a creditor and its amount. */
         LOOKS_LIKE_OURS,
         /** The statement is of another account; its entries were not matched. */
         OTHER_ACCOUNT,

@@ -30,6 +30,7 @@ final class TransferIndex {
 
     TransferIndex(List<Ordered> transfers) {
         Map<String, Long> openTotals = new HashMap<>();
+        Map<String, Long> cancelledTotals = new HashMap<>();
         for (Ordered transfer : transfers) {
             if (byReference.put(key(transfer.reference()), transfer) != null) {
                 throw new IllegalArgumentException("Two transfers have the reference " + transfer.reference());
@@ -40,9 +41,16 @@ final class TransferIndex {
             if (transfer.debited().isEmpty() && !transfer.cancelled()) {
                 openAmounts.add(transfer.cents());
                 openTotals.merge(transfer.fileId(), transfer.cents(), Long::sum);
+            } else if (transfer.debited().isEmpty()) {
+                cancelledTotals.merge(transfer.fileId(), transfer.cents(), Long::sum);
             }
         }
         openAmounts.addAll(openTotals.values());
+        // A bank may pay a rejected file after all, and give nothing but its total.
+        cancelledTotals.forEach((fileId, cents) -> {
+            openAmounts.add(cents);
+            openAmounts.add(cents + openTotals.getOrDefault(fileId, 0L));
+        });
     }
 
     /** The transfers that a transaction names in its references, else in its text. */

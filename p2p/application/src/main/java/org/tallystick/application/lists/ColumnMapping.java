@@ -93,12 +93,20 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
 
         /** The field {@code bsn}. */
         public static ListField bsn() {
-            return of("bsn", "bsn kind", "bsn", "burgerservicenummer", "citizen service number");
+            return ofChildFirst("bsn", "bsn", "burgerservicenummer", "citizen service number");
         }
 
         /** The field {@code born}. */
         public static ListField born() {
-            return of("born", "geboortedatum kind", "geboortedatum", "geb datum", "geboren", "date of birth", "born");
+            return ofChildFirst("born", "geboortedatum", "geb datum", "geboren", "date of birth", "born");
+        }
+
+        /** Where a list has a column for the child beside a plain one, the plain one is the parent's. */
+        private static ListField ofChildFirst(String key, String... headings) {
+            Stream<String> ofChild = Stream.of(
+                            "~ kind", "~ van kind", "~ van het kind", "kind ~", "~ child", "~ of child", "child ~")
+                    .flatMap(form -> Stream.of(headings).map(heading -> form.replace("~", heading)));
+            return of(key, Stream.concat(ofChild, Stream.of(headings)).toArray(String[]::new));
         }
 
         /** This field, which a list may lack. */

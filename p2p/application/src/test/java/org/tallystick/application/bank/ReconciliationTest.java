@@ -117,6 +117,9 @@ class ReconciliationTest {
         List<Ordered> transfers = List.of(cancelled, OPEN.get(1));
         assertThat(conclusions(reconcile(transfers, DEBIT, entry("-2.50", "R", FILE))))
                 .isEqualTo("DEBITED_THOUGH_CANCELLED DEBITED");
+        assertThat(conclusions(reconcile(transfers, entry("-10", "R"), entry("-12.50", "R"))))
+                .as("without any reference, by itself or in the total of its file")
+                .isEqualTo("LOOKS_LIKE_OURS LOOKS_LIKE_OURS");
     }
 
     @Test

@@ -46,8 +46,8 @@ record PaymentFiles(Town town) {
         Operation.require(lines.stream().allMatch(line -> line.is(Settlement.ORDERED)), "BankHasIt");
         Set<AccountId> paidAfterAll = new BankTasks(town)
                 .payeesInDoubt(task -> task.is(Conclusion.DEBITED_THOUGH_CANCELLED)
-                        || (task.period().equals(Optional.of(period))
-                                && task.asksFor().isEmpty()));
+                        || (task.asksFor().isEmpty()
+                                && (task.period().equals(Optional.of(period)) || isOwedAgain(task, book))));
         Operation.require(
                 lines.stream()
                         .noneMatch(
@@ -68,6 +68,14 @@ record PaymentFiles(Town town) {
                 Sha256.hash(content),
                 request.staff().orElseThrow().person())));
         return new Download("pain.001-" + period + ".xml", Blob.of(content));
+    }
+
+    /** Whether the amount of a task's payout may stand in a later file. */
+    private static boolean isOwedAgain(BankTask task, PayoutBook book) {
+        return task.payout()
+                .flatMap(book::find)
+                .filter(line -> line.is(Settlement.REJECTED) || line.is(Settlement.RETURNED))
+                .isPresent();
     }
 
     private static Credit creditOf(PayoutRow row) {

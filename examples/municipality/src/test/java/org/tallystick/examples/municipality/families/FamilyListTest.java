@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.application.lists.ColumnMapping.Source;
 import org.tallystick.application.lists.ListSheet;
@@ -104,6 +105,19 @@ class FamilyListTest {
         assertThat(read(HEAD + lines).remarks())
                 .extracting(Remark::finding)
                 .containsExactly(Finding.BAD_DATE, Finding.BAD_DATE, Finding.MONTH_FIRST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Burgerservicenummer kind;Geb. datum kind",
+                "BSN van het kind;Geboortedatum van het kind",
+                "Child BSN;Child date of birth"
+            })
+    void theColumnsOfTheChildGoBeforeThoseOfTheParent(String headings) {
+        String list = HEAD.replace("Aantal kinderen", headings) + ZOE.replace(";1\r", ";999990020;1-2-2020\r");
+        ListedPerson child = read(list).families().get(0).get(0);
+        assertThat(child.bsn() + " " + child.born().date()).isEqualTo("999990020 2020-02-01");
     }
 
     @Test
