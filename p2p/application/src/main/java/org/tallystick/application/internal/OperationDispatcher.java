@@ -61,8 +61,6 @@ final class OperationDispatcher {
 
     private static final int WORKERS_FOR_REGULARS = 24;
 
-    private static final Duration HEALTH_HOLDS = Duration.ofMillis(50);
-
     private final RunningKit kit;
     private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
     private final Predicate<AccountId> regulars;
@@ -71,7 +69,6 @@ final class OperationDispatcher {
     private final ReadingJournal readings;
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
-    private volatile long inStepUntil = System.nanoTime();
 
     OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars) {
         this.kit = kit;
@@ -85,7 +82,9 @@ final class OperationDispatcher {
 
     /** The future is complete, unless this is a long poll or repeats a write that still runs. Throws what the gateway can send as it is. */
     CompletableFuture<Bytes> answer(Registered operation, AccountId account, Bytes json) {
-        requireInStep();
+        if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
+            throw new LedgerBusyException("the node is not in step with the others");
+        }
         try {
             Caller caller = new Caller(kit, account, kit.personOf(account));
             Supplier<CompletableFuture<Bytes>> work =
@@ -96,18 +95,6 @@ final class OperationDispatcher {
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }
-    }
-
-    /** An answer from old blocks could be a wrong refusal. A good report on health holds for a moment, since it is dear to make. */
-    private void requireInStep() {
-        long now = System.nanoTime();
-        if (now - inStepUntil < 0) {
-            return;
-        }
-        if (!kit.ledger().health().isRunning()) {
-            throw new LedgerBusyException("the node is not in step with the others");
-        }
-        inStepUntil = now + HEALTH_HOLDS.toNanos();
     }
 
     private boolean isAdmitted(AccountId account) {
