@@ -118,6 +118,9 @@ class TownTillIT extends TownBrowser {
     void parentPays(String spoken) throws IOException {
         speak(spoken);
         openShopAndPhone(text("Rijwielhuis Bakker|Tweewielers Smit"), spoken.equals("en"));
+        go(till, "till?code=" + PrintedCode.random('S').text());
+        look(till, "of another shop|van een andere winkel", "till-other-shop");
+        press(till, "Keep this shop|Deze winkel houden");
         look(till, "Or enter the code|Of vul de code in", "till-scan");
         press(phone, "Pay|Betalen");
         look(phone, "these digits|deze cijfers", "pay-code");

@@ -37,6 +37,9 @@ export default {
   'history.by': 'Klaargezet door {preparer}, goedgekeurd door {approver}',
   'own.tab': 'Winkel',
   'own.title': 'Uw winkel',
+  'own.otherShop':
+    'Deze link is van een andere winkel. Opent u die, dan krijgt die winkel het geld van alle verkopen op deze kassa.',
+  'own.stay': 'Deze winkel houden',
   'own.look': 'Bekijk de wijziging',
   'own.suspended': 'Uw winkel is geschorst. U kunt niet verkopen en wij houden uw geld vast. Bel ons.',
   'own.changeWaits': 'Wij gaan uw gegevens wijzigen. Hebt u daar niet om gevraagd? Bel ons meteen.',

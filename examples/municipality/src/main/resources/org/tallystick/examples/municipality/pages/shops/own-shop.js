@@ -7,6 +7,7 @@ import {
   buttons,
   card,
   el,
+  form,
   lines,
   link,
   note,
@@ -18,9 +19,8 @@ import {
 } from '../kit/kit.js';
 import { changeCards, detailFacts, schemeBadge } from './details.js';
 import { drawNotAdmitted, drawRegistration } from './registration.js';
+import { connectAsShop, isOfAnotherShop } from './shop-key.js';
 import { t } from './texts.js';
-
-export { connectAsShop as start } from './shop-key.js';
 
 /** For how long a till points at a change of its details. */
 const NEWS_TERM = 30 * DAY;
@@ -28,13 +28,42 @@ const NEWS_TERM = 30 * DAY;
 /** @type {Shop | null} */
 let shop = null;
 
+/** @type {string | undefined} the code of another shop that a link has brought, until the cashier has chosen */
+let offered;
+
+/**
+ * Anyone can send a link, so it does not by itself make this the till of another shop, which would get its sales.
+ * @param {string} [code] from the address
+ * @returns {Promise<void>}
+ */
+export async function start(code) {
+  offered = code && (await isOfAnotherShop(code)) ? code : undefined;
+  await connectAsShop(offered ? undefined : code);
+}
+
+/** @returns {Child} */
+function drawOffer() {
+  /** @param {string} [code] */
+  const choose = async (code) => {
+    await connectAsShop(code);
+    offered = undefined;
+    await redraw();
+  };
+  const stay = { label: t('own.stay'), run: () => choose() };
+  const leave = { label: t('registration.otherShop'), run: () => choose(offered) };
+  return card(null, note('warn', t('own.otherShop')), form([], stay, leave));
+}
+
 /**
  * Loads the shop, also without connection.
- * @returns {Promise<Screen | undefined>} the screen of one that is not admitted
+ * @returns {Promise<Screen | undefined>} the screen of one that is not admitted, or the question of `start`
  */
 export async function gate() {
   const loaded = await readOrRecall('MyShop');
   shop = loaded;
+  if (offered) {
+    return { title: t('registration.otherShop'), draw: drawOffer };
+  }
   if (!loaded) {
     return { title: t('registration.title'), draw: drawRegistration };
   }

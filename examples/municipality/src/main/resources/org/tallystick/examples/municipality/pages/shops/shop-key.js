@@ -1,5 +1,5 @@
 // The key of a till follows from the shop's code, so a shop can have several tills. The code itself is not kept.
-import { connectWith, keyOfCode, ownKey, storageKey } from '../kit/kit.js';
+import { connectWith, keptKey, keyOfCode, ownKey, storageKey } from '../kit/kit.js';
 
 /** The first character of a shop's code. */
 export const CODE_KIND = 'S';
@@ -18,4 +18,14 @@ export async function connectAsShop(code) {
     localStorage.setItem(choice, account);
   }
   await connectWith(await ownKey(`till ${sessionStorage.getItem(choice) ?? localStorage.getItem(choice)}`));
+}
+
+/**
+ * Whether a code is new to a browser that is the till of a shop already.
+ * @param {string} code
+ * @returns {Promise<boolean>}
+ */
+export async function isOfAnotherShop(code) {
+  const { account } = await keyOfCode(code);
+  return localStorage.getItem(storageKey('till')) !== null && !(await keptKey(`till ${account}`));
 }
