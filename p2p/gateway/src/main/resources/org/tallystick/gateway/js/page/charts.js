@@ -132,7 +132,10 @@ function figure(chart, kind, marksOf) {
     ...(limit ? [level('stroke limit', limit.value)] : []),
     ...labels.map((_, column) => tooltip(chart, column, columnWidth)),
   );
-  const tickLabels = withoutZeroCents(ticks.map((tick) => format(tick))).map((text) => el('span', text));
+  // A chart of zeros has no scale, so its top gets no label such as € 0.01.
+  const hasScale = [...all, limit?.value].some(Boolean);
+  const tickTexts = ticks.map((tick) => (hasScale || tick === 0 ? format(tick) : '\u00a0'));
+  const tickLabels = withoutZeroCents(tickTexts).map((text) => el('span', text));
   return el(
     `figure.chart.${kind}`,
     summary && el('figcaption', summary),

@@ -36,8 +36,7 @@ export default {
   'history.by': 'Prepared by {preparer}, approved by {approver}',
   'own.tab': 'Shop',
   'own.title': 'Your shop',
-  'own.otherShop':
-    'This link is of another shop. If you open it, that shop gets the money of all sales at this till.',
+  'own.otherShop': 'This link is of another shop. If you open it, that shop gets the money of all sales at this till.',
   'own.stay': 'Keep this shop',
   'own.look': 'See what changes',
   'own.suspended': 'Your shop is suspended. You cannot sell, and we hold your payouts. Please call us.',
