@@ -89,14 +89,19 @@ final class ShopOrders {
         return request.prepare(admitting, succession(step, replaced.get(), wish.shop(), request));
     }
 
-    /** The old account leaves the ledger in the step that admits the new one, so a finder of its code can send nothing. */
+    /**
+     * The old account leaves the ledger in the step that admits the new one, so a finder of its code can send nothing. If the finder
+     * has taken it out of the town already, a removal would make every succession fail.
+     */
     private List<Step> succession(Step admission, Version<Business> old, AccountId successor, WriteRequest request) {
         AccountId lost = new AccountId(old.id());
         Version<Business> retired = request.draft(old.revise(old.value().succeededBy(successor)));
+        String organisation = town.id().name();
+        boolean isOurs =
+                town.kit().query(new MembersContract.OrganisationOf(lost)).equals(Optional.of(organisation));
+        Step change = admission.and(town.dossiers().adoption(retired));
         List<Step> steps = new ArrayList<>();
-        steps.add(admission
-                .and(town.dossiers().adoption(retired))
-                .and(new MembersContract.RemoveAccount(town.id().name(), lost)));
+        steps.add(isOurs ? change.and(new MembersContract.RemoveAccount(organisation, lost)) : change);
         schemesOf(lost)
                 .forEach(view ->
                         steps.add(Step.of(town.dossiers().whileCurrent(retired), new Dismiss(view.scheme(), lost))));

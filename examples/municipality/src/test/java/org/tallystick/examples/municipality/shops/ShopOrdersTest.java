@@ -8,6 +8,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
+import org.tallystick.contract.members.MembersContract.OrganisationChoice;
+import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
@@ -168,9 +171,24 @@ class ShopOrdersTest {
         assertThat(town.warnings(town.carryOut(succession))).contains("shops.replacesWithOtherIban");
 
         assertThat(viewOf(shop).standing()).isEqualTo(ShopStanding.REPLACED);
+        assertThat(town.query(new OrganisationOf(shop))).isEmpty();
         assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
         assertThat(places(scheme)).containsExactly("De Tol");
         town.refuses("NoRegistration", admission(shop, scheme));
+    }
+
+    @Test
+    void theFinderOfACodeCannotStopItsSuccessionByLeavingTheTown() {
+        AdmitShop succession = succession(DETAILS);
+        OrganisationChoice elsewhere = new OrganisationChoice(
+                "second founder", town.nextNumber(), town.now().plusSeconds(60), Optional.empty());
+        town.send(shop, new ChooseOrganisation(town.sign(shop, elsewhere)));
+
+        town.carryOut(succession);
+
+        assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
+        assertThat(town.query(new AdmissionOf(scheme, succession.shop())).admitted())
+                .isTrue();
     }
 
     @Test
