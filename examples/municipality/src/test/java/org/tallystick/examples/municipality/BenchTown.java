@@ -239,6 +239,11 @@ public final class BenchTown {
         send(kit.service(), new Expire(BenchKit.TOWN));
     }
 
+    /** The service goes on with a new key, and without the old one. */
+    public void loseSecrets() {
+        kit.loseSecrets();
+    }
+
     /** Runs each repeated task of the service once. */
     public void runTasks() {
         service.runTasks();

@@ -8,11 +8,13 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Reads and changes what has become of letters. Safe for use by several threads; methods block. */
@@ -66,8 +68,9 @@ public record Handsets(Town town) {
         return town.kit().query(new LetterOf(right, addressee.parent()));
     }
 
-    private Hash idOf(AccountId letter) {
-        return town.kit().secret("handset " + letter.hash().toHex());
+    /** A letter's id is random, so this needs no secret, and a block outlasts the service's key. */
+    private static Hash idOf(AccountId letter) {
+        return Sha256.hash(Bytes.utf8("handset " + letter.hash().toHex()));
     }
 
     private static Handset unused(Addressee addressee) {

@@ -38,6 +38,7 @@ public final class BenchKit implements Kit {
     private final BenchLedger chain;
     private final String organisation;
     private final BenchOrders orders;
+    private String rootOfSecrets = "secret";
 
     /** The town's own. */
     public BenchKit(BenchLedger chain) {
@@ -128,7 +129,12 @@ public final class BenchKit implements Kit {
 
     @Override
     public Hash secret(String use) {
-        return Sha256.hash(Bytes.utf8("secret for " + use));
+        return Sha256.hash(Bytes.utf8(rootOfSecrets + " for " + use));
+    }
+
+    /** From now on all secrets are others, as when the service's key is lost. */
+    public void loseSecrets() {
+        rootOfSecrets = "next " + rootOfSecrets;
     }
 
     @Override
