@@ -101,8 +101,9 @@ public interface NodeApplication {
         SettingException wrong(String key, String why);
 
         /**
-         * One of the {@link NodeApplication#signers()}. A missing key file is made only in development, or before the node's
-         * first start; a key in a device must exist. The signer works until the node's settings are closed. May block.
+         * One of the {@link NodeApplication#signers()}, or the key that a declared option {@code NAME-key} names. A missing key file
+         * is made only in development, or before the node's first start; a key in a device must exist. The signer works until the
+         * node's settings are closed. May block.
          */
         Signer signer(String name);
     }

@@ -33,6 +33,9 @@ public abstract class Application implements NodeApplication {
     /** The signer of the service's account. */
     public static final String SERVICE = "service";
 
+    /** The option that names the service's first key once another has replaced it, so that {@link Kit#secret} stays the same. */
+    public static final String FIRST_SERVICE_KEY = "first-service-key";
+
     /**
      * Collects the parts of an application, on the thread that starts the node. Its methods throw as those of {@link Operations}.
      */
@@ -114,7 +117,11 @@ public abstract class Application implements NodeApplication {
         List<Option> ofKit = List.of(
                 new Option(ORGANISATION, "", "The name on the ledger of the organisation that runs this node"),
                 new Option(AUDITS, "", "The organisation whose orders and journal this node shows, if not its own"),
-                new Option(SECOND_HOLDER, "", "The organisation whose node holds the second copy of all dossiers"));
+                new Option(SECOND_HOLDER, "", "The organisation whose node holds the second copy of all dossiers"),
+                new Option(
+                        FIRST_SERVICE_KEY,
+                        "",
+                        "The file or device with the service's first key, if it has another now"));
         return joined(hasStaff() ? joined(ofKit, StaffSignIn.OPTIONS) : ofKit, ownOptions());
     }
 

@@ -50,7 +50,7 @@ public interface Kit {
      */
     boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call);
 
-    /** A secret for one use, derived from the service's key; see {@link Secrets}. */
+    /** A secret for one use, derived from the service's key, or from {@link Application#FIRST_SERVICE_KEY} if set; see {@link Secrets}. */
     Hash secret(String use);
 
     /** The dossiers of the {@link #responsible()} organisation. */

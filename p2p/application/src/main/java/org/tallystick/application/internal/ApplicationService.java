@@ -77,7 +77,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .orElseThrow(() -> setup.settings().wrong(Setting.GATEWAY_LISTEN, "the application needs a gateway"));
         SqlProjection projection = setup.projection()
                 .orElseThrow(() -> setup.settings().wrong(Setting.PROJECTION, "the application needs the projection"));
-        ServiceLink link = new ServiceLink(organisation, values.signer(Application.SERVICE));
+        ServiceLink link = new ServiceLink(organisation, values);
         String audits = values.text(Application.AUDITS);
         SqlLists lists = new SqlLists(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);

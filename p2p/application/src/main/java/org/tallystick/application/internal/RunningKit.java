@@ -135,7 +135,7 @@ final class RunningKit implements Kit {
 
     @Override
     public Hash secret(String use) {
-        return link.secret(use);
+        return link.lastingSecret(use);
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerState;
+import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.CountersOf;
 import org.tallystick.application.Secrets;
@@ -16,19 +17,45 @@ import org.tallystick.contract.Query;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.node.NodeApplication;
 
 /** The ledger as the service sees it: its account, its secrets, and blocking queries. Safe for use by several threads. */
 final class ServiceLink {
+    /** The signer whose setting is {@link Application#FIRST_SERVICE_KEY}. */
+    private static final String FIRST_SIGNER = "first-service";
+
     private final String organisation;
     private final Signer key;
     private final AccountId account;
+    private final SecretsOfKey presentSecrets;
+    private final SecretsOfKey firstSecrets;
     private volatile Ledger ledger;
-    private volatile Secrets secrets;
 
-    ServiceLink(String organisation, Signer key) {
+    /** The key is asked at first use, so a device that is away delays no start. Two threads may both ask; they get the same. */
+    private final class SecretsOfKey {
+        private final Signer source;
+        private volatile Secrets secrets;
+
+        SecretsOfKey(Signer source) {
+            this.source = source;
+        }
+
+        Hash derive(String use) {
+            if (secrets == null) {
+                secrets = Secrets.of(source, ledger().chainId());
+            }
+            return secrets.derive(use);
+        }
+    }
+
+    ServiceLink(String organisation, NodeApplication.Values values) {
         this.organisation = organisation;
-        this.key = key;
+        this.key = values.signer(Application.SERVICE);
         this.account = AccountCodec.idOf(key.publicKey());
+        this.presentSecrets = new SecretsOfKey(key);
+        this.firstSecrets = values.text(Application.FIRST_SERVICE_KEY).isEmpty()
+                ? presentSecrets
+                : new SecretsOfKey(values.signer(FIRST_SIGNER));
     }
 
     void start(Ledger started) {
@@ -79,12 +106,14 @@ final class ServiceLink {
         return query(new CountersOf(of));
     }
 
-    /** The key is asked at first use, so a device that is away delays no start. Two threads may both ask; they get the same. */
+    /** From the present key, for what can be made again, such as the index. */
     Hash secret(String use) {
-        if (secrets == null) {
-            secrets = Secrets.of(key, ledger().chainId());
-        }
-        return secrets.derive(use);
+        return presentSecrets.derive(use);
+    }
+
+    /** From the first key, for marks that stay on the ledger or in dossiers. */
+    Hash lastingSecret(String use) {
+        return firstSecrets.derive(use);
     }
 
     /** Waits as {@code join} does, but ends when the application closes, and throws the fault itself. */

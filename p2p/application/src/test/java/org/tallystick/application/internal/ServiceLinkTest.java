@@ -1,0 +1,59 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Application;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.node.NodeApplication;
+
+/** Which secrets outlast a change of the service's key. */
+class ServiceLinkTest {
+    private static final String SERVICE_KEY = Application.SERVICE + "-key";
+
+    private final ServiceLink before = linkWith(Map.of(SERVICE_KEY, "old.p12"));
+
+    private static PrivateKey keyIn(String file) {
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(file)).toArray());
+    }
+
+    private static <T> T stub(Class<T> type, InvocationHandler answers) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    }
+
+    /** A link asks its settings only for texts and signers, and for a secret it asks its ledger only for the chain's id. */
+    private static ServiceLink linkWith(Map<String, String> settings) {
+        NodeApplication.Values values = stub(
+                NodeApplication.Values.class,
+                (self, method, given) -> method.getName().equals("signer")
+                        ? keyIn(settings.get(given[0] + "-key"))
+                        : settings.getOrDefault((String) given[0], ""));
+        ServiceLink link = new ServiceLink("town", values);
+        link.start(stub(Ledger.class, (self, method, given) -> Hash.ZERO));
+        return link;
+    }
+
+    @Test
+    void aNewKeyAloneGivesOtherMarks() {
+        ServiceLink after = linkWith(Map.of(SERVICE_KEY, "new.p12"));
+
+        assertThat(after.lastingSecret("mark")).isNotEqualTo(before.lastingSecret("mark"));
+    }
+
+    @Test
+    void theFirstKeyKeepsTheMarksAndNeitherTheAccountNorTheIndex() {
+        ServiceLink after = linkWith(Map.of(SERVICE_KEY, "new.p12", Application.FIRST_SERVICE_KEY, "old.p12"));
+
+        assertThat(after.lastingSecret("mark")).isEqualTo(before.lastingSecret("mark"));
+        assertThat(after.secret("term")).isNotEqualTo(before.secret("term"));
+        assertThat(after.account()).isEqualTo(AccountCodec.idOf(keyIn("new.p12").publicKey()));
+    }
+}
