@@ -74,11 +74,15 @@ class SeveralCallsTest {
     }
 
     private static String run(String commandLine, Exit expected) {
+        return run(commandLine, expected.ordinal());
+    }
+
+    private static String run(String commandLine, int expectedCode) {
         Optional<RunningNode> where = commandLine.startsWith("check-proof") ? Optional.empty() : Optional.of(node);
         StringWriter output = new StringWriter();
         int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
                 .execute(commandLine.split(" "));
-        assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
+        assertThat(code).as("%s", output).isEqualTo(expectedCode);
         return output.toString();
     }
 
@@ -105,7 +109,8 @@ class SeveralCallsTest {
                 node.settings().client(node.ledger()).callInOrder(runs).join()) {
             String file = "step" + reports.size() + ".proof";
             run("prove " + file + " " + result.receiptOrThrow().transactionId(), Exit.OK);
-            reports.add(run("check-proof " + file + " --genesis genesis.json", Exit.OK));
+            ProofVerdict verdict = reports.isEmpty() ? ProofVerdict.SUCCEEDED : ProofVerdict.NO_EFFECT;
+            reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
         }
 
         assertThat(reports.get(0)).contains("a step of an order", "call 1, of notebook: WritePage[page=9", "succeeded");

@@ -52,8 +52,11 @@ class TransferIndexTest {
         assertThat(index.resembles(stranger, Optional.of(5L), true)).isTrue();
         assertThat(index.resembles(detail("NL03", ""), Optional.of(-70L), false))
                 .isTrue();
+        assertThat(index.resembles(stranger, Optional.of(-70L), false))
+                .as("the total of a cancelled file")
+                .isTrue();
 
-        assertThat(index.resembles(stranger, Optional.of(-70L), false)).isFalse();
+        assertThat(index.resembles(stranger, Optional.of(-71L), false)).isFalse();
         assertThat(index.resembles(stranger, Optional.of(250L), false)).isFalse();
     }
 
