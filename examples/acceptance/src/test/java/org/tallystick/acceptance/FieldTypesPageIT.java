@@ -63,8 +63,9 @@ class FieldTypesPageIT extends InBrowser {
 
             Page english = signedIn("en", 1_280);
             english.evaluate("location.hash = '#/contracts/hall/rentals?where=value.length:ge:P1D'");
-            see(english, "31 Jan 2026");
-            assertThat(english.innerText("tbody")).contains("February 2026", "1 day, 12 hours", "1,234.5 m²");
+            // The overview, which may still be there, has the same values; but only the table's rows have a button.
+            assertThat(english.innerText("tbody:has(button)"))
+                    .contains("31 Jan 2026", "February 2026", "1 day, 12 hours", "1,234.5 m²");
             english.click("tbody button");
             english.waitForSelector("main .note.good");
             inspect(english, "fields-en");
