@@ -75,7 +75,10 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
         }
     }
 
-    /** Ends a device's confirmation, and with it that of its keys. From a registrar or the governors; it can be confirmed anew. */
+    /**
+     * Ends the confirmation of a device and of its keys. The sender is a registrar or the governors. Two persons can confirm
+     * the device again.
+     */
     @AlwaysPossible
     @Label(in = "en", value = "Withdraw the device {device} in \"{scope}\".")
     @Label(in = "nl", value = "Trek het apparaat {device} in \"{scope}\" in.")

@@ -29,7 +29,7 @@ final class RecentChanges {
         return wanted;
     }
 
-    /** Begins anew with what a chain has logged, as when a store is opened or a snapshot installed. */
+    /** Replaces the kept changes by those of the chain's log, after a store is opened or a snapshot installed. */
     synchronized void restart(FinalChain chain) {
         blocks.clear();
         bytes = 0;

@@ -14,8 +14,8 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * What {@link TypedJson} needs to know of a record class. Reflection finds it anew at each call, which costs more than the JSON
- * itself; so it is kept with the class, and goes when that is unloaded. Immutable.
+ * The fields and constructor of a record class, for {@link TypedJson}. Looking them up by reflection costs more than the JSON
+ * itself, so the shape is kept with the class until that is unloaded. Immutable.
  *
  * @param names of the fields, in their order
  * @param isTagged whether its JSON names its type, as that of a statement or of an option of a sealed interface does
