@@ -25,6 +25,9 @@ final class CallbackThreads implements Executor {
     private static final long LONGEST_LOOK_MS = 32;
     private static final long WARN_NANOS = 5_000_000_000L;
 
+    /** A close leaves the waiting tasks behind when all threads are busy and none of them begins for this long. */
+    private static final long STALL_NANOS = 1_000_000_000L;
+
     /** Of more tasks than this that block at the same time, the log has no trace. */
     private static final int MAX_WARNINGS = 10;
 
@@ -187,12 +190,25 @@ final class CallbackThreads implements Executor {
                 watch();
             }
             joinOthers(Duration.ofMillis(SHORTEST_LOOK_MS));
-            hopeless = look();
+            hopeless = look() && !queueShrinks();
         }
         if (!joinOthers(REQUEST_TIMEOUT)) {
             look();
             warn(runtime.nanoTime(), 0);
         }
+    }
+
+    /** Tells tasks that block from those that are slow, or that the machine has paused. One look cannot. */
+    private boolean queueShrinks() {
+        int waiting = queue.size();
+        long end = runtime.nanoTime() + STALL_NANOS;
+        while (waiting > 0 && queue.size() >= waiting) {
+            if (runtime.nanoTime() - end >= 0) {
+                return false;
+            }
+            joinOthers(Duration.ofMillis(SHORTEST_LOOK_MS));
+        }
+        return true;
     }
 
     /**

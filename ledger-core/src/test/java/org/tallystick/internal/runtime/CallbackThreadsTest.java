@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class CallbackThreadsTest {
         blocking(100);
         quick(101, 200);
         await().until(() -> begun.size() == 200);
-        assertThat(begun).isEqualTo(upTo(200));
+        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(200)); // a task that is paused is overtaken
     }
 
     @Test
@@ -114,9 +115,28 @@ class CallbackThreadsTest {
         quick(MAX_SIZE - 1, 1_000);
         callbacks.close();
         assertThat(released.getCount()).isEqualTo(1);
-        assertThat(begun).isEqualTo(upTo(1_000));
+        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(1_000));
         callbacks.execute(() -> begun.add(1_000));
         await().until(() -> begun.size() == 1_001);
+    }
+
+    @Test
+    void closeDoesNotTakeSlowTasksOnTheLastThreadForBlockedOnes() {
+        IntStream.range(0, MAX_SIZE - 1).forEach(this::blocking);
+        IntStream.range(MAX_SIZE - 1, 60)
+                .forEach(number -> callbacks.execute(() -> {
+                    begun.add(number);
+                    LockSupport.parkNanos(5_000_000);
+                }));
+        callbacks.close();
+        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(60));
+    }
+
+    @Test
+    void closeEndsWhenAllThreadsBlockAndTasksWait() {
+        IntStream.range(0, MAX_SIZE + 1).forEach(this::blocking);
+        callbacks.close();
+        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(MAX_SIZE));
     }
 
     @Test
