@@ -1,7 +1,9 @@
 package org.tallystick.application.lists;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +28,8 @@ public final class CellValues {
             Pattern.compile("(\\d\\d?)[-/. ]+(\\d\\d?|[a-z]+)[-/. ]+'?(\\d{4}|\\d\\d)");
     private static final Pattern NUMBERS_ONLY = Pattern.compile("(\\d\\d?)([-/.])(\\d\\d?)\\2\\d{2,4}\\b.*");
     private static final Pattern LOST_LETTER = Pattern.compile("\uFFFD|\\p{L}\\?|\\?\\p{L}");
+    private static final Pattern HOURS_AND_MINUTES =
+            Pattern.compile("(\\d{1,6})(?::| ?[uh] ?)([0-5]\\d)(?::([0-5]\\d)| ?m(?:in)?)?");
     private static final int LAST_MONTH = 12;
     private static final List<String> MONTHS = List.of(
             "jan(uari|uary)?",
@@ -150,6 +154,27 @@ public final class CellValues {
         return Optional.of(text)
                 .filter(plain -> plain.matches("\\d{1,12}([.,]\\d\\d?)?"))
                 .map(plain -> decimal(plain).movePointRight(2).longValueExact());
+    }
+
+    /**
+     * Hours, not negative: {@code 7,5}, {@code 7.5}, {@code 7:30}, {@code 7:30:00} or {@code 7u30}, to the second. A point or comma
+     * always begins a fraction of an hour. {@code 1.250} is refused, since it could mean 1250.
+     */
+    public static Optional<Duration> hours(String cell) {
+        String text = bounded(cell).toLowerCase(Locale.ROOT).replaceFirst(" ?(uur|uren|hours?|hrs?|[uh])$", "");
+        Matcher clock = HOURS_AND_MINUTES.matcher(text);
+        if (clock.matches()) {
+            return Optional.of(Duration.ofHours(Long.parseLong(clock.group(1)))
+                    .plusMinutes(Long.parseLong(clock.group(2)))
+                    .plusSeconds(clock.group(3) == null ? 0 : Long.parseLong(clock.group(3))));
+        }
+        if (!text.matches("\\d{1,6}([.,](\\d\\d?|\\d{4,17}))?|0?[.,]\\d{1,17}")) {
+            return Optional.empty();
+        }
+        BigDecimal seconds =
+                decimal(text).multiply(BigDecimal.valueOf(Duration.ofHours(1).toSeconds()));
+        return Optional.of(
+                Duration.ofSeconds(seconds.setScale(0, RoundingMode.HALF_UP).longValueExact()));
     }
 
     /** Percent, from 0 to below 1,000. A number between 0 and 10 needs its sign, since 1,05 could mean 105 %. */

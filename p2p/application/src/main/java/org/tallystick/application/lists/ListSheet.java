@@ -5,8 +5,8 @@ import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.internal.files.ListReader;
 
 /**
- * A CSV file, or one sheet of a workbook, as text. Date cells are ISO dates, percentage cells end in {@code %}, and
- * other numbers have a decimal point and no exponent.
+ * A CSV file, or one sheet of a workbook, as text. Date cells are ISO dates, time cells are such as {@code 7:30},
+ * percentage cells end in {@code %}, and other numbers have a decimal point and no exponent.
  *
  * @param name empty for CSV
  * @param hidden the workbook does not show this sheet

@@ -3,6 +3,7 @@ package org.tallystick.application.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CellValuesTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "8;PT8H",
+                "7,5;PT7H30M",
+                "7.5;PT7H30M",
+                "7.30;PT7H18M",
+                ",25;PT15M",
+                "7:30;PT7H30M",
+                "07:30:15;PT7H30M15S",
+                "152:20;PT152H20M",
+                "7u30;PT7H30M",
+                "7h 30m;PT7H30M",
+                "7,5 uur;PT7H30M",
+                "7.33333333333333;PT7H20M",
+                "0,125;PT7M30S",
+                "1.250;",
+                "7:60;",
+                "7:3;",
+                "-1;",
+                "7:30 pm;",
+                "1e3;",
+                "'';",
+                "18:25 min2;"
+            })
+    void readsHours(String cell, Duration expected) {
+        assertThat(CellValues.hours(cell)).isEqualTo(Optional.ofNullable(expected));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "1-2-2015,2015-02-01 NONE",

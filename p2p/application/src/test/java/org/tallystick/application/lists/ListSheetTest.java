@@ -130,6 +130,14 @@ class ListSheetTest {
         fuzz(ROWS.getBytes(UTF_8), 150, rows -> ListSheet.read(workbook(false, new String(rows, UTF_8))));
     }
 
+    @Test
+    void readsTimeCellsAsHoursAndMinutes() throws Exception {
+        String row = "<row r='1'><c r='A1' s='4'><v>0.3125</v></c><c r='B1' s='5'><v>6.34722222222222</v></c>"
+                + "<c r='C1'><v>0.3125</v></c></row>";
+        assertThat(ListSheet.read(workbook(false, row)).get(0).lines().get(0).cells())
+                .containsExactly("7:30", "152:20", "0.3125");
+    }
+
     private static byte[] workbook(boolean from1904, String rows) {
         return workbook(from1904, rows, "http://schemas.openxmlformats.org/officeDocument/2006/relationships");
     }
@@ -148,8 +156,10 @@ class ListSheetTest {
                 <sheet name="Old" sheetId="1" state="hidden" r:id="a"/><sheet name="Shown" sheetId="2" r:id="a"/>
                 </sheets></workbook>""".formatted(relations, from1904 ? "1" : "0"));
         parts.put("xl/styles.xml", """
-                <styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000000"/></numFmts><cellXfs>
-                <xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/></cellXfs></styleSheet>""");
+                <styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000000"/>
+                <numFmt numFmtId="165" formatCode="[h]:mm"/></numFmts><cellXfs>
+                <xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/>
+                <xf numFmtId="20"/><xf numFmtId="165"/></cellXfs></styleSheet>""");
         String merged = "<mergeCell ref='A2:A3'/><mergeCell ref='H2:H3'/>";
         parts.put("xl/s.xml", "<worksheet><sheetData>" + rows + "</sheetData>" + merged + "</worksheet>");
         try {

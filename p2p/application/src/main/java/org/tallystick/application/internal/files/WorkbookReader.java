@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +40,7 @@ final class WorkbookReader {
 
     private static final MathContext EXCEL_PRECISION = new MathContext(15);
     private static final int MAX_SCALE = 400;
+    private static final BigDecimal MAX_TIME_DAYS = BigDecimal.valueOf(1_000_000);
     private static final int MAX_FORMAT_LENGTH = 255;
     private static final int MAX_SHEETS = 100;
 
@@ -146,12 +149,33 @@ final class WorkbookReader {
         if ((formatId >= 14 && formatId <= 17) || formatId == 22 || symbols.matches("(?i).*[dy].*")) {
             return date(number, from1904);
         }
+        if (isTime(formatId, format, symbols) && number.signum() >= 0 && number.compareTo(MAX_TIME_DAYS) < 0) {
+            return time(number);
+        }
         if (formatId == 9 || formatId == 10 || symbols.contains("%")) {
             return number.movePointRight(2).toPlainString() + "%";
         }
         String plain = number.toPlainString();
         boolean isPadded = symbols.matches("0+") && plain.matches("\\d+");
         return isPadded ? "0".repeat(Math.max(0, symbols.length() - plain.length())) + plain : plain;
+    }
+
+    /** The ids 18 to 21 and 45 to 47 are the built-in times; {@code [h]} counts hours beyond a day. */
+    private static boolean isTime(int formatId, String format, String symbols) {
+        return (formatId >= 18 && formatId <= 21)
+                || (formatId >= 45 && formatId <= 47)
+                || symbols.matches("(?i).*(h|:m|m:).*")
+                || format.matches("(?i).*\\[(h+|m+|s+)].*");
+    }
+
+    /** A workbook stores 7:30 as 0.3125 days, which nobody means as a number. */
+    private static String time(BigDecimal days) {
+        Duration time = Duration.ofSeconds(
+                Math.round(days.doubleValue() * Duration.ofDays(1).toSeconds()));
+        String minutes = String.format(Locale.ROOT, "%d:%02d", time.toHours(), time.toMinutesPart());
+        return time.toSecondsPart() == 0
+                ? minutes
+                : minutes + String.format(Locale.ROOT, ":%02d", time.toSecondsPart());
     }
 
     /** Day 60 of the usual system is 29 February 1900, which never was; earlier days are no real dates either. */
