@@ -65,7 +65,7 @@ public final class FamiliesPart {
         operations.read(
                 InspectList.class,
                 Town.OFFICERS,
-                (asked, request) -> ListColumns.layout(ListColumns.sheetsOf(asked.file()), asked.sheet()));
+                (asked, request) -> ListColumns.open(asked.file()).layout(asked.sheet()));
         operations.write(
                 PreviewList.class, Town.OFFICERS, (asked, request) -> new ListImport(town, asked.upload()).preview());
         operations.write(ImportList.class, Town.OFFICERS, (wish, request) -> {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
@@ -30,16 +30,6 @@ public final class ListOperations {
 
     /** Shows the first lines of a file, and suggests its columns. */
     public record InspectList(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
-
-    /**
-     * A file as it was read.
-     *
-     * @param sheets their names; a CSV file has one without a name
-     * @param lines the first of the chosen sheet
-     * @param required the keys of the fields that need a column
-     */
-    public record ListLayout(
-            List<String> sheets, int sheet, List<Line> lines, ColumnMapping mapping, List<String> required) {}
 
     /**
      * Says what a list would do, and changes nothing. It is a write because it can outlast the gateway's timeout: a write that is

@@ -25,6 +25,7 @@ import org.tallystick.application.lists.ColumnMapping.Source;
 import org.tallystick.application.lists.ListSheet;
 import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
+import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
 import org.tallystick.model.Bytes;
@@ -177,8 +178,15 @@ class FamilyListTest {
                 new ListSheet("Uitleg", false, List.of(new Line(1, false, List.of("Naam")))),
                 new ListSheet("Oud", true, headings),
                 new ListSheet("Lijst", false, headings));
-        assertThat(ListColumns.layout(sheets, Optional.empty()).sheet()).isEqualTo(2);
-        assertThat(ListColumns.layout(sheets, Optional.of(1)).sheet()).isEqualTo(1);
-        assertThatThrownBy(() -> ListColumns.layout(sheets, Optional.of(3))).hasMessage("NotFound");
+        assertThat(new ListFile(sheets, ListColumns.FIELDS)
+                        .layout(Optional.empty())
+                        .sheet())
+                .isEqualTo(2);
+        assertThat(new ListFile(sheets, ListColumns.FIELDS)
+                        .layout(Optional.of(1))
+                        .sheet())
+                .isEqualTo(1);
+        assertThatThrownBy(() -> new ListFile(sheets, ListColumns.FIELDS).layout(Optional.of(3)))
+                .hasMessage("NotFound");
     }
 }

@@ -1,7 +1,7 @@
 // Uploads a list: choose the file, check its columns, see what would change, and ask a colleague's approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
-/** @import { Layout } from './columns.js' */
+/** @import { Layout } from '../lists/columns.js' */
 import { listSchemes } from '../common/town.js';
 import {
   buttons,
@@ -13,16 +13,31 @@ import {
   form,
   inputField,
   read,
-  selectField,
   showStep,
 } from '../kit/kit.js';
-import { columnsPart } from './columns.js';
+import { columnsPart, sheetField } from '../lists/columns.js';
 import { schemeBoxes, tickedSchemes, writePatiently } from './parts.js';
 import { previewCard } from './preview.js';
 import { t } from './texts.js';
 import { earlierLists } from './undo.js';
 
 const EXAMPLE_FILE = 'families/example.csv';
+
+/** As `ListColumns`. */
+const FIELDS = /** @type {const} */ ([
+  'clientNumber',
+  'name',
+  'secondParent',
+  'address',
+  'iban',
+  'income',
+  'child',
+  'bsn',
+  'born',
+  'childCount',
+]);
+
+const JOINABLE = ['name', 'secondParent', 'address', 'child'];
 
 /**
  * @param {Record<string, string>} parameters `scheme` is the name of the scheme to tick
@@ -83,16 +98,6 @@ export async function drawList({ scheme }) {
 }
 
 /**
- * @param {Layout} layout
- * @param {(sheet: number) => void} choose
- */
-function sheetField({ sheets, sheet }, choose) {
-  const field = selectField(t('list.sheet'), 'sheet', Object.fromEntries(sheets.entries()), String(sheet));
-  field.addEventListener('change', ({ target }) => choose(Number(/** @type {HTMLSelectElement} */ (target).value)));
-  return sheets.length > 1 && field;
-}
-
-/**
  * A preview goes as soon as a column or a scheme changes, so that the officer never sends what was not shown.
  * @param {string} file in Base64
  * @param {Layout} layout
@@ -102,7 +107,10 @@ function sheetField({ sheets, sheet }, choose) {
  */
 function checkStep(file, layout, sheetChoice, schemes, ticked) {
   const preview = el('div');
-  const columns = columnsPart(layout);
+  const columns = columnsPart(
+    layout,
+    FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: JOINABLE.includes(key) })),
+  );
   /** @param {Record<string, string>} values */
   const run = async (values) => {
     fill(preview);

@@ -1,4 +1,4 @@
-// Lets the officer say which columns of a list give which field. Several columns can be joined into one field.
+// Lets the user say which columns of a list give which field. Several columns can be joined into one field.
 /** @import { Child } from '../../parts.js' */
 import { el, fill, note, selectField } from '../kit/kit.js';
 import { t } from './texts.js';
@@ -8,36 +8,23 @@ import { t } from './texts.js';
 /** @typedef {{number: number, cells: string[]}} Line */
 /** @typedef {{sheets: string[], sheet: number, lines: Line[], mapping: Mapping, required: string[]}} Layout */
 
-/** As `ListColumns`. */
-const FIELDS = /** @type {const} */ ([
-  'clientNumber',
-  'name',
-  'secondParent',
-  'address',
-  'iban',
-  'income',
-  'child',
-  'bsn',
-  'born',
-  'childCount',
-]);
-
-/** @typedef {(typeof FIELDS)[number]} Field */
+/** @typedef {{key: string, label: string, isJoinable?: boolean}} Field */
 
 const MAX_SOURCES = 8;
 const MAX_SHOWN = 40;
 
 /**
  * @param {Layout} layout
+ * @param {Field[]} wanted
  * @returns {{element: Child, mapping: () => Mapping, complaintAbout: (field: string) => Child}}
  */
-export function columnsPart({ lines, mapping: suggested, required }) {
+export function columnsPart({ lines, mapping: suggested, required }, wanted) {
   const mapping = structuredClone(suggested);
   const fields = el('div.columns');
   const draw = () =>
     fill(
       fields,
-      FIELDS.map((key) => fieldPart(key, required.includes(key), lines, mapping)),
+      wanted.map((field) => fieldPart(field, required.includes(field.key), lines, mapping)),
     );
   const beginnings = lines.map(({ number, cells }) => [number, `${number}: ${cells.join(', ').slice(0, MAX_SHOWN)}`]);
   const choices = { 0: t('columns.noHeadings'), ...Object.fromEntries(beginnings) };
@@ -50,7 +37,7 @@ export function columnsPart({ lines, mapping: suggested, required }) {
   return {
     element: [el('p', t('columns.explained')), heading, fields],
     mapping: () => structuredClone(mapping),
-    complaintAbout: (key) => note('bad', t('columns.missing', { field: t(`column.${/** @type {Field} */ (key)}`) })),
+    complaintAbout: (key) => note('bad', t('columns.missing', { field: wanted.find((field) => field.key === key)?.label ?? key })),
   };
 }
 
@@ -69,13 +56,12 @@ function columnNames(lines, headingLine) {
 
 /**
  * The columns of one field, and what they give in the first line. It changes the mapping.
- * @param {Field} key
+ * @param {Field} wanted
  * @param {boolean} isRequired
  * @param {Line[]} lines
  * @param {Mapping} mapping
  */
-function fieldPart(key, isRequired, lines, mapping) {
-  const field = t(`column.${key}`);
+function fieldPart({ key, label: field, isJoinable }, isRequired, lines, mapping) {
   const names = { ...columnNames(lines, mapping.headingLine), '': t('columns.none') };
   const firstLine = lines.find(({ number }) => number > mapping.headingLine)?.cells ?? [];
   const selects = el('div');
@@ -109,6 +95,17 @@ function fieldPart(key, isRequired, lines, mapping) {
   (mapping.sources[key]?.length ? mapping.sources[key] : [undefined]).forEach((source) => addSelect(source));
   selects.addEventListener('change', take);
   take();
-  const isJoinable = ['name', 'secondParent', 'address', 'child'].includes(key);
   return el('div', selects, el('div.between', sample, isJoinable && more));
+}
+
+/**
+ * The choice of a sheet, if the file has several.
+ * @param {Layout} layout
+ * @param {(sheet: number) => void} choose
+ * @returns {Child}
+ */
+export function sheetField({ sheets, sheet }, choose) {
+  const field = selectField(t('columns.sheet'), 'sheet', Object.fromEntries(sheets.entries()), String(sheet));
+  field.addEventListener('change', ({ target }) => choose(Number(/** @type {HTMLSelectElement} */ (target).value)));
+  return sheets.length > 1 && field;
 }

@@ -1,0 +1,86 @@
+package org.tallystick.examples.municipality;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.application.Operation;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.application.lists.ColumnMapping.ListField;
+import org.tallystick.application.lists.ListSheet;
+import org.tallystick.application.lists.ListSheet.Line;
+import org.tallystick.contract.Blob;
+
+/** An uploaded CSV file or workbook, and the fields that a screen wants from it. */
+public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
+    /** Enough for the titles above the headings, and some data. */
+    private static final int SHOWN_LINES = 35;
+
+    private static final int MAX_SOURCES = 8;
+
+    /**
+     * A file as it was read.
+     *
+     * @param sheets their names; a CSV file has one without a name
+     * @param lines the first of the chosen sheet
+     * @param required the keys of the fields that need a column
+     */
+    public record ListLayout(
+            List<String> sheets, int sheet, List<Line> lines, ColumnMapping mapping, List<String> required) {}
+
+    /** The lines below the headings, and the columns of each field. */
+    public record MappedLines(List<Line> lines, ColumnMapping mapping) {}
+
+    /** Refuses the operation with {@code List} and the problem, such as {@code ListPDF}, if the file cannot be read. */
+    public static ListFile read(Blob file, List<ListField> fields) throws IOException {
+        try (InputStream content = file.open()) {
+            return new ListFile(ListSheet.read(content.readAllBytes()), fields);
+        } catch (UnreadableFileException e) {
+            throw Operation.refusal("List" + e.problem());
+        }
+    }
+
+    /** The chosen sheet, or else the first visible one that names most fields. */
+    public ListLayout layout(Optional<Integer> chosen) {
+        int index = chosen.orElseGet(() -> IntStream.range(0, sheets.size())
+                .boxed()
+                .max(Comparator.comparing(sheet -> fit(sheets.get(sheet))))
+                .orElseThrow());
+        Operation.require(index >= 0 && index < sheets.size(), "NotFound");
+        ListSheet sheet = sheets.get(index);
+        return new ListLayout(
+                sheets.stream().map(ListSheet::name).toList(),
+                index,
+                sheet.lines().stream().limit(SHOWN_LINES).toList(),
+                ColumnMapping.suggest(sheet, fields),
+                fields.stream().filter(ListField::required).map(ListField::key).toList());
+    }
+
+    private int fit(ListSheet sheet) {
+        return sheet.hidden()
+                ? -1
+                : ColumnMapping.suggest(sheet, fields).sources().size();
+    }
+
+    /**
+     * Refuses the operation with {@code MissingColumn} and the first field without a column, or with {@code ListTooLong}.
+     *
+     * @param sheet by default the one whose headings fit best
+     * @param columns by default the suggested ones
+     */
+    public MappedLines lines(Optional<Integer> sheet, Optional<ColumnMapping> columns, int maxLines) {
+        ListLayout layout = layout(sheet);
+        ColumnMapping mapping = columns.orElse(layout.mapping());
+        mapping.missing(fields).stream().findFirst().ifPresent(field -> {
+            throw Operation.refusal("MissingColumn", "field", field);
+        });
+        Operation.require(
+                mapping.sources().values().stream().allMatch(sources -> sources.size() <= MAX_SOURCES), "TooLarge");
+        List<Line> lines = mapping.dataLines(sheets.get(layout.sheet()));
+        Operation.require(lines.size() <= maxLines, "ListTooLong", "max", maxLines);
+        return new MappedLines(lines, mapping);
+    }
+}

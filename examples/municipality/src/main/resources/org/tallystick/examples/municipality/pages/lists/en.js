@@ -1,0 +1,25 @@
+// The English texts for uploaded lists.
+
+export default {
+  'columns.sheet': 'Sheet',
+  'columns.explained': 'Below each choice you see what it gives for the first line.',
+  'columns.headings': 'Line with the headings',
+  'columns.noHeadings': 'There are no headings',
+  'columns.numbered': 'Column {number}',
+  'columns.none': '– none –',
+  'columns.optional': '{field} (optional)',
+  'columns.further': '{field}, part {number}',
+  'columns.add': '+ column',
+  'columns.addTo': '+ column for {field}',
+  'columns.missing': 'Choose a column for: {field}.',
+  'reason.ListEMPTY': 'The file is empty. Choose another.',
+  'reason.ListTOO_LARGE': 'The file is too large. Split the list.',
+  'reason.ListDAMAGED': 'The file is damaged. Export the list again.',
+  'reason.ListOPEN_QUOTE': 'A quotation mark is never closed. The file may be cut off; export it again.',
+  'reason.ListOLD_OR_PROTECTED_EXCEL': 'Save this workbook as xlsx, without a password.',
+  'reason.ListOPEN_DOCUMENT': 'Save this file as xlsx or CSV.',
+  'reason.ListPDF': 'A PDF cannot be read. Ask for the list as xlsx or CSV.',
+  'reason.ListNOT_A_LIST': 'This is no list. Choose an xlsx or CSV file.',
+  'reason.ListTooLong': 'A list has at most {max:number} lines. Split it.',
+  'reason.MissingColumn': 'The list has no column for “{field}”. Choose one.',
+};
