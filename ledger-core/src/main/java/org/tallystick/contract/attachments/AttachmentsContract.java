@@ -22,6 +22,7 @@ import org.tallystick.contract.attachments.RegisterEntries.Deadline;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -54,6 +55,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** For how long a deposit can be registered. Its holders remove an unregistered one after twice this time. */
     public static final Duration DEPOSIT_TIME = Duration.ofMinutes(30);
 
+    private static final String ADDRESSEE_TAG = "tallystick/addrs";
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
     private static final long SECONDS_PER_DAY = 86_400;
@@ -126,6 +128,14 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** The day of a time, as {@link AnchorLog} counts it. */
     public static long dayOf(Instant time) {
         return Math.floorDiv(time.getEpochSecond(), SECONDS_PER_DAY);
+    }
+
+    /**
+     * The account, without a key, that stands for an organisation as the subject of an attachment. The grants of the attachment's
+     * class then also count for the roles in that organisation's scope, once it has a class of its own.
+     */
+    public static AccountId addressee(String organisation) {
+        return new AccountId(Sha256.hash(Bytes.utf8(ADDRESSEE_TAG + organisation)));
     }
 
     private List<Registration> entriesFrom(EntriesFrom from, StateReader state) {
@@ -372,16 +382,28 @@ public final class AttachmentsContract extends AttachmentRecords {
         boolean isKept = request.at().isBefore(entry.until()) || !entry.holds().isEmpty();
         require(isKept, new MayNotRead(request.purpose()));
         boolean isSubject = request.reader().equals(entry.terms().subject());
-        require(isSubject || isGranted(request, grants, dataClass, state), new MayNotRead(request.purpose()));
+        boolean mayRead = isSubject
+                || isGranted(request, grants, dataClass.organisation(), state)
+                || addressed(entry, state)
+                        .filter(receiver -> isGranted(request, grants, receiver, state))
+                        .isPresent();
+        require(mayRead, new MayNotRead(request.purpose()));
         return entry;
     }
 
-    private static boolean isGranted(
-            RequireReader request, List<ReadGrant> grants, DataClass dataClass, StateReader state) {
+    /** The organisation whose {@link #addressee} is the subject of an entry. */
+    private Optional<String> addressed(Registration entry, StateReader state) {
+        return organisations.entries(state).first(StateMap.MAX_LIST).stream()
+                .map(row -> row.key().organisation())
+                .filter(name -> addressee(name).equals(entry.terms().subject()))
+                .findFirst();
+    }
+
+    private static boolean isGranted(RequireReader request, List<ReadGrant> grants, String scope, StateReader state) {
         return grants.stream()
                 .filter(grant -> grant.purpose().equals(request.purpose()))
                 .filter(grant -> request.at().isBefore(grant.until()))
-                .anyMatch(grant -> hasRole(request, grant.role(), dataClass.organisation(), state));
+                .anyMatch(grant -> hasRole(request, grant.role(), scope, state));
     }
 
     private static boolean hasRole(RequireReader request, String role, String scope, StateReader state) {

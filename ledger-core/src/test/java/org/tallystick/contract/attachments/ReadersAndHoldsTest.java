@@ -3,10 +3,14 @@ package org.tallystick.contract.attachments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.MissingRole;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
@@ -43,6 +47,26 @@ class ReadersAndHoldsTest extends RegisterBench {
         long order = erase(note);
 
         assertReverts(new AlreadyErased(order), () -> read(note, parent, "curiosity"));
+    }
+
+    @Test
+    void theGrantsOfAnAddressedAttachmentAlsoCountAtItsAddresseeAndNowhereElse() throws ContractRevert {
+        DataClass ofNeighbour = new DataClass("neighbour", "notes");
+        setClass(ofNeighbour, 0);
+        setClass(new DataClass("archive", "notes"), 0);
+        decide(allow("clerk", "audit", TERM), role("clerk", court, "neighbour"), role("clerk", officer, "archive"));
+        AccountId addressee = AttachmentsContract.addressee("neighbour");
+        DepositTerms terms = new DepositTerms(KIND, NOTES, addressee, parent, Optional.empty(), bench.now());
+        Hash addressed = register(deposit(terms, "town", "neighbour"));
+        Hash other = register(NOTES);
+
+        assertThat(read(addressed, court, "audit").commitment()).isEqualTo(addressed);
+        assertReverts(new MayNotRead("marketing"), () -> read(addressed, court, "marketing"));
+        assertReverts(new MayNotRead("audit"), () -> read(other, court, "audit"));
+        assertReverts(new MayNotRead("audit"), () -> read(addressed, officer, "audit"));
+
+        decide(new AccessContract.Revoke(new AccessContract.Holder("clerk", court, "neighbour")));
+        assertReverts(new MayNotRead("audit"), () -> read(addressed, court, "audit"));
     }
 
     @Test

@@ -50,7 +50,9 @@ public final class DossierContract extends RecordContract {
         /** Read by inspectors too; a version counts at once. */
         LISTED("listed-dossiers"),
         /** Read by inspectors too; a version is a draft. */
-        LISTED_GUARDED("listed-guarded");
+        LISTED_GUARDED("listed-guarded"),
+        /** Each version is read by the organisation and by the one that it is addressed to; it counts at once. */
+        SHARED("shared-dossiers");
 
         private final String className;
 
@@ -58,7 +60,7 @@ public final class DossierContract extends RecordContract {
             this.className = className;
         }
 
-        /** The shelf with these properties. */
+        /** The shelf with these properties that is not {@link #SHARED}. */
         public static Shelf of(boolean isListed, boolean isGuarded) {
             if (isListed) {
                 return isGuarded ? LISTED_GUARDED : LISTED;
@@ -98,7 +100,11 @@ public final class DossierContract extends RecordContract {
     @Personal("listed-guarded")
     public record ListedDraft(String kind, String content, boolean hasFile, Blob file) {}
 
-    /** An attachment for one of the shelves. Its subject is the dossier's id. */
+    /** The same on {@link Shelf#SHARED}. */
+    @Personal("shared-dossiers")
+    public record SharedSheet(String kind, String content, boolean hasFile, Blob file) {}
+
+    /** An attachment for one of the shelves. Its subject is the dossier's id, except on {@link Shelf#SHARED}. */
     public sealed interface Shelved {
         /** The attachment. */
         Attachment<?> sheet();
@@ -115,6 +121,9 @@ public final class DossierContract extends RecordContract {
 
     /** For {@link Shelf#LISTED_GUARDED}. */
     public record AsListedDraft(Attachment<ListedDraft> sheet) implements Shelved {}
+
+    /** For {@link Shelf#SHARED}. The subject is the addressee of the receiving organisation. */
+    public record AsShared(Attachment<SharedSheet> sheet, Hash dossier) implements Shelved {}
 
     /** Something that an organisation keeps under an id: a dossier, an order, or the token of a request. */
     public record DossierId(@MaxBytes(64) String organisation, Hash id) {}
@@ -246,6 +255,9 @@ public final class DossierContract extends RecordContract {
     /** The head of a dossier. */
     public record HeadOf(DossierId dossier) implements Query<Optional<DossierHead>> {}
 
+    /** The id of the dossier that an attachment belongs to, if it belongs to any. Empty for an unknown commitment. */
+    public record DossierOf(Hash commitment) implements Query<Optional<Hash>> {}
+
     /** A version; the current one for the number 0. */
     public record StatusOf(VersionId version) implements Query<Optional<VersionStatus>> {}
 
@@ -311,7 +323,8 @@ public final class DossierContract extends RecordContract {
                 journal,
                 lookup("heads", DossierId.class, DossierHead.class),
                 lookup("versions", VersionId.class, StoredVersion.class),
-                lookup("changes", Numbered.class, VersionId.class));
+                lookup("changes", Numbered.class, VersionId.class),
+                lookup("shares", Hash.class, Hash.class));
 
         call(FileVersion.class, dossiers::file);
         act(Adopt.class, dossiers::adopt);
@@ -324,6 +337,7 @@ public final class DossierContract extends RecordContract {
         act(FollowOrder.class, journal::follow);
         act(CloseOrder.class, journal::close);
         query(HeadOf.class, (of, state) -> dossiers.heads().get(state, of.dossier()));
+        query(DossierOf.class, dossiers::dossierOf);
         query(StatusOf.class, (of, state) -> dossiers.status(state, of.version()));
         query(ChangesAfter.class, dossiers::changesAfter);
         query(ChangeOf.class, (of, state) -> dossiers.changed(state, of.change()));

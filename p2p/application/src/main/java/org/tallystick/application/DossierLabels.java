@@ -24,6 +24,7 @@ final class DossierLabels {
             AlreadyReceived = This request has been received before.
             NotEntered = The journal does not have this request.
             HeadOf = The state of a dossier
+            DossierOf = The dossier of an attachment
             StatusOf = The state of a version
             ChangeOf = A change
             ChangesAfter = Later changes
@@ -56,6 +57,7 @@ final class DossierLabels {
             AlreadyReceived = Dit verzoek is al eerder ontvangen.
             NotEntered = Dit verzoek staat niet in het logboek.
             HeadOf = Stand van een dossier
+            DossierOf = Dossier van een bijlage
             StatusOf = Stand van een versie
             ChangesAfter = Latere wijzigingen
             ChangeOf = Wijziging
@@ -68,6 +70,8 @@ final class DossierLabels {
             privateDraft = besloten concept
             listedSheet = controleerbare versie
             listedDraft = controleerbaar concept
+            sharedSheet = gedeelde versie
+            asShared = gedeelde versie
             asPrivate = besloten versie
             asPrivateDraft = besloten concept
             asListed = controleerbare versie
@@ -76,6 +80,7 @@ final class DossierLabels {
             Shelf.PRIVATE_GUARDED = besloten, met goedkeuring
             Shelf.LISTED = controleerbaar
             Shelf.LISTED_GUARDED = controleerbaar, met goedkeuring
+            Shelf.SHARED = gedeeld
             Verdict.OPEN = concept
             Verdict.ACCEPTED = aangenomen
             Verdict.DROPPED = vervallen
@@ -99,6 +104,7 @@ final class DossierLabels {
             followed = gevolgde opdrachten
             heads = dossiers
             versions = versies
+            shares = gedeelde versies
             changes = wijzigingen
             adoptedBy = aangenomen door opdracht
             at = tijd

@@ -8,11 +8,13 @@ import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsListed;
 import org.tallystick.application.DossierContract.AsListedDraft;
 import org.tallystick.application.DossierContract.AsPrivateDraft;
+import org.tallystick.application.DossierContract.AsShared;
 import org.tallystick.application.DossierContract.ChangesAfter;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.Discard;
 import org.tallystick.application.DossierContract.DossierHead;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.DossierOf;
 import org.tallystick.application.DossierContract.DraftAdopted;
 import org.tallystick.application.DossierContract.FileVersion;
 import org.tallystick.application.DossierContract.IndexBehind;
@@ -47,14 +49,14 @@ record DossierRules(
         JournalRules journal,
         StateMap<DossierId, DossierHead> heads,
         StateMap<VersionId, StoredVersion> versions,
-        StateMap<Numbered, VersionId> changes) {
+        StateMap<Numbered, VersionId> changes,
+        StateMap<Hash, Hash> shares) {
     int file(FileVersion call, CallContext context) throws ContractRevert {
         Deposit deposit = call.shelved().sheet().deposit();
         String organisation = deposit.terms().dataClass().organisation();
         JournalRules.requireClerk(context, organisation);
         Shelf shelf = shelfOf(call.shelved());
-        DossierId dossier =
-                new DossierId(organisation, deposit.terms().subject().hash());
+        DossierId dossier = new DossierId(organisation, idOf(call.shelved(), context));
         DossierHead head = heads.get(context, dossier).orElse(new DossierHead(shelf, 0, 0));
         require(head.shelf() == shelf, new WrongShelf());
         require(head.current() == call.base(), new Overtaken());
@@ -79,7 +81,29 @@ record DossierRules(
         return id.number();
     }
 
+    /** The subject of a shared attachment does not name its dossier, so a table does. One attachment has one dossier. */
+    private Hash idOf(Shelved shelved, CallContext context) throws ContractRevert {
+        Deposit deposit = shelved.sheet().deposit();
+        if (shelved instanceof AsShared shared) {
+            require(shares.get(context, deposit.commitment()).isEmpty(), new Overtaken());
+            shares.put(context, deposit.commitment(), shared.dossier());
+            return shared.dossier();
+        }
+        return deposit.terms().subject().hash();
+    }
+
+    Optional<Hash> dossierOf(DossierOf query, StateReader state) throws ContractRevert {
+        Optional<Hash> shared = shares.get(state, query.commitment());
+        return shared.isPresent()
+                ? shared
+                : state.query(new EntryOf(query.commitment()))
+                        .map(entry -> entry.terms().subject().hash());
+    }
+
     private static Shelf shelfOf(Shelved shelved) {
+        if (shelved instanceof AsShared) {
+            return Shelf.SHARED;
+        }
         return Shelf.of(
                 shelved instanceof AsListed || shelved instanceof AsListedDraft,
                 shelved instanceof AsPrivateDraft || shelved instanceof AsListedDraft);

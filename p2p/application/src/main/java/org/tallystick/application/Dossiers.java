@@ -47,9 +47,9 @@ public interface Dossiers {
      * @param hasFile whether {@link Dossiers#file} has bytes
      */
     record Version<T>(Hash id, int number, Hash commitment, Instant at, Stage stage, boolean hasFile, T value) {
-        /** The next version after this one, which must still be current when that is filed. It has no file. */
+        /** The next version after this one, which must still be current when that is filed. It has no file and no receiver. */
         public <N extends Record> Edit<N> revise(N next) {
-            return new Edit<>(id, number, next, Bytes.EMPTY);
+            return new Edit<>(id, number, next, Bytes.EMPTY, Optional.empty());
         }
 
         /** Without the value, which must not reach a log. */
@@ -65,8 +65,9 @@ public interface Dossiers {
      * @param base the number of the current version; 0 if there must be none
      * @param value of a kind that the application keeps; at most 32 KiB as JSON
      * @param file such as a photo; or empty
+     * @param receiver the other organisation that reads this version
      */
-    record Edit<T extends Record>(Hash id, int base, T value, Bytes file) {
+    record Edit<T extends Record>(Hash id, int base, T value, Bytes file, Optional<String> receiver) {
         /** The first version of a dossier with a random id. */
         public static <T extends Record> Edit<T> create(T value) {
             return create(Secrets.random(), value);
@@ -74,12 +75,20 @@ public interface Dossiers {
 
         /** The first version of a dossier. Its id stays on the ledger, so it must not follow from personal data. */
         public static <T extends Record> Edit<T> create(Hash id, T value) {
-            return new Edit<>(id, 0, value, Bytes.EMPTY);
+            return new Edit<>(id, 0, value, Bytes.EMPTY, Optional.empty());
         }
 
         /** The same with a file of at most {@link #MAX_FILE_BYTES}. */
         public Edit<T> withFile(Bytes content) {
-            return new Edit<>(id, base, value, content);
+            return new Edit<>(id, base, value, content, receiver);
+        }
+
+        /**
+         * The same, and one other organisation's service reads this version too, through {@link Kit#dossiersOf}. Only for a
+         * {@linkplain Kind#shared() shared} kind. The ledger shows who shares with whom.
+         */
+        public Edit<T> sharedWith(String organisation) {
+            return new Edit<>(id, base, value, file, Optional.of(organisation));
         }
 
         /** Without the value, which must not reach a log. */
@@ -114,6 +123,7 @@ public interface Dossiers {
      * @param isListed whether the auditor's organisation reads it too
      * @param isGuarded whether only an order makes a version current
      * @param isSelfRegistered whether callers that are not staff may cause a draft
+     * @param isShared whether a version can have a receiver; such a kind is neither listed nor guarded
      * @param searchable the texts in which {@link Dossiers#search} looks
      */
     record Kind<T extends Record>(
@@ -121,38 +131,55 @@ public interface Dossiers {
             boolean isListed,
             boolean isGuarded,
             boolean isSelfRegistered,
+            boolean isShared,
             List<Index<T>> indexes,
             Function<T, List<String>> searchable) {
+        /** Rejects a shared kind that is listed or guarded. */
+        public Kind {
+            if (isShared && (isListed || isGuarded)) {
+                throw new IllegalArgumentException(
+                        type.getSimpleName() + " is shared, so it is neither listed nor guarded");
+            }
+        }
+
         /** A kind that is private and not guarded. */
         public static <T extends Record> Kind<T> of(Class<T> type) {
-            return new Kind<>(type, false, false, false, List.of(), value -> List.of());
+            return new Kind<>(type, false, false, false, false, List.of(), value -> List.of());
         }
 
         /** The same, and the auditor's organisation reads it too. Reading it is not entered in the journal. */
         public Kind<T> listed() {
-            return new Kind<>(type, true, isGuarded, isSelfRegistered, indexes, searchable);
+            return new Kind<>(type, true, isGuarded, isSelfRegistered, isShared, indexes, searchable);
         }
 
         /** The same, and a filed version is a draft until an order adopts it. */
         public Kind<T> guarded() {
-            return new Kind<>(type, isListed, true, isSelfRegistered, indexes, searchable);
+            return new Kind<>(type, isListed, true, isSelfRegistered, isShared, indexes, searchable);
         }
 
         /** The same, guarded, and callers that are not staff may cause a draft: a shop that registers. */
         public Kind<T> selfRegistered() {
-            return new Kind<>(type, isListed, true, true, indexes, searchable);
+            return new Kind<>(type, isListed, true, true, isShared, indexes, searchable);
+        }
+
+        /**
+         * The same, and a version can be {@linkplain Edit#sharedWith shared with} one other organisation. A version without a
+         * receiver, such as the receiver's own copy, is private.
+         */
+        public Kind<T> shared() {
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, true, indexes, searchable);
         }
 
         /** The same with a further index. */
         public Kind<T> with(Index<T> index) {
             List<Index<T>> all =
                     Stream.concat(indexes.stream(), Stream.of(index)).toList();
-            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, all, searchable);
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, all, searchable);
         }
 
         /** The same, found by the words of some texts. The first is the title that an approver sees above a change. */
         public Kind<T> searchedBy(Function<T, List<String>> texts) {
-            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, indexes, texts);
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, indexes, texts);
         }
     }
 

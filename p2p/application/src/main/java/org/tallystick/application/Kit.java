@@ -56,7 +56,10 @@ public interface Kit {
     /** The dossiers of the {@link #responsible()} organisation. */
     Dossiers dossiers();
 
-    /** The dossiers of any organisation, as far as this service may read them. Only those of the two above can be searched. */
+    /**
+     * The dossiers of any organisation, as far as this service may read them: listed ones for its inspector, and versions that it has
+     * shared with this one. Only those of the two above can be searched. A shared version that does not fit its kind is absent.
+     */
     Dossiers dossiersOf(String organisation);
 
     /** The orders of the {@link #responsible()} organisation. */

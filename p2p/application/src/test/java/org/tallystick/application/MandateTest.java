@@ -37,14 +37,14 @@ class MandateTest {
     @Test
     void draftsHaveAShortTermThatOutlastsAnOrder() {
         assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::days))
-                .containsExactly(400, Mandate.DRAFT_DAYS, 400, Mandate.DRAFT_DAYS);
+                .containsExactly(400, Mandate.DRAFT_DAYS, 400, Mandate.DRAFT_DAYS, 400);
         assertThat(Duration.ofDays(Mandate.DRAFT_DAYS)).isGreaterThan(ApprovalsContract.MAX_OPEN);
     }
 
     @Test
     void onlyTheErasureOfPrivateDossiersWaits() {
         assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::callOffHours))
-                .containsExactly(72, 72, 0, 0);
+                .containsExactly(72, 72, 0, 0, 72);
     }
 
     @Test

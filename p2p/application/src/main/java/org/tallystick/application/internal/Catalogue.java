@@ -11,6 +11,7 @@ import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Operation;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
 
 /** The kinds of dossier that an application keeps. Filled before the node starts, and only read afterwards. */
@@ -48,7 +49,7 @@ final class Catalogue {
     }
 
     static Shelf shelfOf(Kind<?> kind) {
-        return Shelf.of(kind.isListed(), kind.isGuarded());
+        return kind.isShared() ? Shelf.SHARED : Shelf.of(kind.isListed(), kind.isGuarded());
     }
 
     /**
@@ -59,9 +60,14 @@ final class Catalogue {
      */
     Optional<Record> valueOf(Sheet sheet, Shelf shelf) throws MalformedException {
         Kind<?> kind = kinds.get(sheet.kind());
-        return kind == null || shelfOf(kind) != shelf
-                ? Optional.empty()
-                : Optional.of(TypedJson.readStored(kind.type(), sheet.content()));
+        if (kind == null || shelfOf(kind) != shelf) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(TypedJson.readStored(kind.type(), sheet.content()));
+        } catch (OperationRejectedException e) {
+            throw new MalformedException(sheet.kind() + " refuses it with " + e.getMessage());
+        }
     }
 
     static Sheet sheetOf(Edit<?> edit) {

@@ -75,6 +75,9 @@ final class Filing {
             throw new IllegalArgumentException(
                     kind.type().getSimpleName() + (asDraft ? " is not guarded; file it" : " is guarded; draft it"));
         }
+        if (edit.receiver().isPresent() && !kind.isShared()) {
+            throw new IllegalArgumentException(kind.type().getSimpleName() + " is not shared; use Kind.shared");
+        }
         Operation.require(!asDraft || !filer.isOutsider() || kind.isSelfRegistered(), "NotAllowed");
         store.searchable().terms().all(kind, edit.value()); // if the kind's functions throw, they would stop the index
         Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
@@ -105,7 +108,8 @@ final class Filing {
                                 .shelved(
                                         one.shelf(),
                                         store.idOf(one.edit().id()),
-                                        one.edit().file()),
+                                        one.edit().file(),
+                                        one.edit().receiver()),
                         one.base(),
                         own,
                         seen,

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.DossierOf;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Orders.Adoption;
@@ -70,8 +71,7 @@ record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<Appr
     public List<Hash> erasures() {
         return calls(AttachmentRecords.Erase.class).stream()
                 .flatMap(erase -> erase.commitments().stream())
-                .flatMap(commitment -> kit.query(new AttachmentRecords.EntryOf(commitment)).stream())
-                .map(entry -> entry.terms().subject().hash())
+                .flatMap(commitment -> kit.query(new DossierOf(commitment)).stream())
                 .distinct()
                 .toList();
     }

@@ -3,9 +3,11 @@ package org.tallystick.application.internal;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.DossierContract.StatusOf;
 import org.tallystick.application.DossierContract.Verdict;
 import org.tallystick.application.DossierContract.VersionId;
@@ -15,6 +17,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -54,17 +57,31 @@ final class VersionReader {
         return status.keptUntil().filter(link.now()::isBefore).isPresent();
     }
 
-    /** Whether this service is meant to read it: all of its own organisation, and what others have listed. */
+    /** Whether this service is meant to read it: all of its own organisation, and what others have listed or sent to it. */
     boolean isOpenToUs(VersionStatus status) {
-        return status.head().shelf().isListed()
-                || status.id().dossier().organisation().equals(link.organisation());
+        return status.head().shelf().isListed() || isOwn(status) || isReceived(status);
     }
 
-    /** Empty if it is not kept, not for this service, or of no known kind. */
+    private boolean isOwn(VersionStatus status) {
+        return status.id().dossier().organisation().equals(link.organisation());
+    }
+
+    private boolean isReceived(VersionStatus status) {
+        return status.head().shelf() == Shelf.SHARED
+                && !isOwn(status)
+                && link.query(new AttachmentRecords.EntryOf(status.stored().commitment()))
+                        .map(entry -> entry.terms().subject())
+                        .equals(Optional.of(AttachmentsContract.addressee(link.organisation())));
+    }
+
+    /** Empty if it is not kept, not for this service, or of no known kind; also if another organisation has sent nonsense. */
     Optional<Version<Record>> read(VersionStatus status) {
         try {
             return parse(status);
         } catch (MalformedException e) { // its message names only declared fields
+            if (isReceived(status)) {
+                return Optional.empty();
+            }
             throw new IllegalStateException("a stored dossier does not fit its kind: " + e.getMessage(), e);
         }
     }
@@ -75,7 +92,8 @@ final class VersionReader {
             return Optional.empty();
         }
         Hash commitment = status.stored().commitment();
-        Optional<Sheet> sheet = cache.get(commitment).or(() -> fetch(commitment));
+        Optional<Sheet> cached = cache.get(commitment);
+        Optional<Sheet> sheet = cached.isPresent() ? cached : fetch(status);
         if (sheet.isEmpty()) {
             return Optional.empty();
         }
@@ -91,11 +109,21 @@ final class VersionReader {
                         value));
     }
 
-    private Optional<Sheet> fetch(Hash commitment) {
+    private Optional<Sheet> fetch(VersionStatus status) throws MalformedException {
+        Hash commitment = status.stored().commitment();
         long stamp = cache.stamp();
-        Optional<Sheet> sheet = open(commitment).map(Sheet::read);
-        sheet.ifPresent(found -> remember(commitment, found, stamp));
-        return sheet;
+        Optional<LedgerAttachments.OpenAttachment> opened;
+        try {
+            opened = open(commitment);
+        } catch (RevertedException e) { // the sender decides on the grants of its class
+            throw isReceived(status) ? new LedgerBusyException("the sender withholds a shared dossier") : e;
+        }
+        if (opened.isEmpty()) {
+            return Optional.empty();
+        }
+        Sheet sheet = Sheet.read(opened.get());
+        remember(commitment, sheet, stamp);
+        return Optional.of(sheet);
     }
 
     /** Empty if it has been erased. */

@@ -8,17 +8,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsListed;
 import org.tallystick.application.DossierContract.AsListedDraft;
 import org.tallystick.application.DossierContract.AsPrivate;
 import org.tallystick.application.DossierContract.AsPrivateDraft;
+import org.tallystick.application.DossierContract.AsShared;
 import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.FileVersion;
 import org.tallystick.application.DossierContract.ListedDraft;
 import org.tallystick.application.DossierContract.ListedSheet;
 import org.tallystick.application.DossierContract.PrivateDraft;
 import org.tallystick.application.DossierContract.PrivateSheet;
+import org.tallystick.application.DossierContract.SharedSheet;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.DossierContract.Shelved;
 import org.tallystick.application.DossierContract.StatusOf;
@@ -40,40 +43,50 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The town's dossiers. The contracts say which version counts and whether it is kept; the values stay in a list.
- *
- * @param filed all versions in the order of their filing; shared by the town and its auditor
- * @param readsPrivate false for the auditor
+ * One organisation's dossiers, as the service of an organisation reads them. The contracts say which version counts and whether it is
+ * kept; the values stay in a list.
  */
-record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate) implements Dossiers {
+record BenchDossiers(BenchLedger ledger, String owner, String reader) implements Dossiers {
     private static final Duration TERM = Duration.ofDays(9 * 366);
 
-    record Filed(VersionId id, Kind<?> kind, Record value, Bytes file) {}
+    record Filed(VersionId id, Kind<?> kind, Record value, Bytes file, Optional<String> receiver) {}
 
-    static DossierId idOf(Hash id) {
-        return new DossierId(BenchKit.TOWN, id);
+    /** All versions in the order of their filing. */
+    List<Filed> filed() {
+        return ledger.filedBy(owner);
+    }
+
+    DossierId idOf(Hash id) {
+        return new DossierId(owner, id);
     }
 
     /** The call that files a version. Its attachment is empty. */
-    static FileVersion filing(Edit<?> edit, Kind<?> kind) {
+    FileVersion filing(Edit<?> edit, Kind<?> kind) {
         Blob none = Blob.of(Bytes.EMPTY);
-        Shelved shelved = switch (Shelf.of(kind.isListed(), kind.isGuarded())) {
+        Shelved shelved = switch (kind.isShared() ? Shelf.SHARED : Shelf.of(kind.isListed(), kind.isGuarded())) {
             case PRIVATE -> new AsPrivate(about(edit, new PrivateSheet("", "", false, none)));
             case PRIVATE_GUARDED -> new AsPrivateDraft(about(edit, new PrivateDraft("", "", false, none)));
             case LISTED -> new AsListed(about(edit, new ListedSheet("", "", false, none)));
             case LISTED_GUARDED -> new AsListedDraft(about(edit, new ListedDraft("", "", false, none)));
+            case SHARED ->
+                new AsShared(
+                        about(edit, new SharedSheet("", "", false, none))
+                                .about(AttachmentsContract.addressee(
+                                        edit.receiver().orElse(owner))),
+                        edit.id());
         };
         return new FileVersion(shelved, edit.base(), Hash.ZERO, Optional.empty(), Optional.empty());
     }
 
-    private static <T extends Record> Attachment<T> about(Edit<?> edit, T sheet) {
-        return Attachment.of(sheet).about(new AccountId(edit.id())).keptFor(BenchKit.TOWN);
+    private <T extends Record> Attachment<T> about(Edit<?> edit, T sheet) {
+        return Attachment.of(sheet).about(new AccountId(edit.id())).keptFor(owner);
     }
 
     VersionStatus status(VersionId id) {
@@ -84,6 +97,9 @@ record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate
         VersionStatus status = status(one.id());
         if (status.keptUntil().filter(ledger.bench().now()::isBefore).isEmpty()) {
             return Optional.empty();
+        }
+        if (!owner.equals(reader) && ledger.isAway(owner)) {
+            throw new LedgerBusyException("no holder delivered the attachment");
         }
         return Optional.of(new Version<>(
                 one.id().dossier().id(),
@@ -106,13 +122,16 @@ record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate
     }
 
     private <T> List<Version<T>> where(Class<T> kind, Predicate<Filed> condition, Stage... stages) {
-        return filed.stream()
-                .filter(one -> kind.isInstance(one.value())
-                        && (readsPrivate || one.kind().isListed()))
+        return filed().stream()
+                .filter(one -> kind.isInstance(one.value()) && isOpenToReader(one))
                 .filter(condition)
                 .flatMap(one -> read(one, kind).stream())
                 .filter(version -> List.of(stages).contains(version.stage()))
                 .toList();
+    }
+
+    private boolean isOpenToReader(Filed one) {
+        return owner.equals(reader) || one.kind().isListed() || one.receiver().equals(Optional.of(reader));
     }
 
     private static Predicate<Filed> ofDossier(Hash id) {
@@ -144,7 +163,7 @@ record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate
 
     @Override
     public <T> Optional<Version<T>> draftOf(Hash id, Class<T> kind) {
-        int last = (int) filed.stream().filter(ofDossier(id)).count();
+        int last = (int) filed().stream().filter(ofDossier(id)).count();
         return version(id, last, kind).filter(version -> version.stage() == Stage.DRAFT);
     }
 
@@ -155,7 +174,7 @@ record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate
 
     @Override
     public Bytes file(Version<?> version) {
-        return filed.stream()
+        return filed().stream()
                 .filter(one -> one.id().equals(new VersionId(idOf(version.id()), version.number())))
                 .findFirst()
                 .orElseThrow()
@@ -217,7 +236,7 @@ record BenchDossiers(BenchLedger ledger, List<Filed> filed, boolean readsPrivate
     public List<Step> erasure(List<Hash> ids) {
         List<Step> steps = new ArrayList<>();
         for (Hash id : new LinkedHashSet<>(ids)) {
-            List<VersionStatus> versions = filed.stream()
+            List<VersionStatus> versions = filed().stream()
                     .filter(ofDossier(id))
                     .map(one -> status(one.id()))
                     .toList();

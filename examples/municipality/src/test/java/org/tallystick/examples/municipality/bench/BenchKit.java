@@ -3,9 +3,7 @@ package org.tallystick.examples.municipality.bench;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,13 +25,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 
-/** The kit of the town's node, or of its auditor's, on a bench. */
+/** The kit of one organisation's node on a bench. */
 public final class BenchKit implements Kit {
     /** The town's organisation. */
     public static final String TOWN = ContractBench.ORGANISATION;
-
-    /** The name of the service's account on the bench. */
-    public static final String SERVICE = "service";
 
     private final BenchLedger chain;
     private final String organisation;
@@ -42,7 +37,14 @@ public final class BenchKit implements Kit {
 
     /** The town's own. */
     public BenchKit(BenchLedger chain) {
-        this(TOWN, new BenchOrders(chain, new BenchDossiers(chain, new ArrayList<>(), true), new LinkedHashMap<>()));
+        this(chain, TOWN);
+    }
+
+    /** That of an organisation with dossiers and orders of its own. */
+    public BenchKit(BenchLedger chain, String organisation) {
+        this(
+                organisation,
+                new BenchOrders(chain, new BenchDossiers(chain, organisation, organisation), new LinkedHashMap<>()));
     }
 
     private BenchKit(String organisation, BenchOrders orders) {
@@ -53,7 +55,7 @@ public final class BenchKit implements Kit {
 
     /** That of another organisation, which reads the town's orders and listed dossiers. */
     public BenchKit auditedBy(String auditor) {
-        BenchDossiers listed = new BenchDossiers(chain, dossiers().filed(), false);
+        BenchDossiers listed = new BenchDossiers(chain, organisation, auditor);
         return new BenchKit(auditor, new BenchOrders(chain, listed, orders.steps()));
     }
 
@@ -68,12 +70,12 @@ public final class BenchKit implements Kit {
 
     @Override
     public String responsible() {
-        return TOWN;
+        return dossiers().owner();
     }
 
     @Override
     public AccountId service() {
-        return chain.bench().account(SERVICE);
+        return orders.service();
     }
 
     @Override
@@ -129,7 +131,7 @@ public final class BenchKit implements Kit {
 
     @Override
     public Hash secret(String use) {
-        return Sha256.hash(Bytes.utf8(rootOfSecrets + " for " + use));
+        return Sha256.hash(Bytes.utf8(rootOfSecrets + " of " + responsible() + " for " + use));
     }
 
     /** From now on all secrets are others, as when the service's key is lost. */
@@ -144,7 +146,7 @@ public final class BenchKit implements Kit {
 
     @Override
     public Dossiers dossiersOf(String other) {
-        return other.equals(TOWN) ? dossiers() : new BenchDossiers(chain, List.of(), false);
+        return new BenchDossiers(chain, other, organisation);
     }
 
     @Override

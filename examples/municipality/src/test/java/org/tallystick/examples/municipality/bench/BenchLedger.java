@@ -3,9 +3,12 @@ package org.tallystick.examples.municipality.bench;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.Projection.Row;
@@ -21,6 +24,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.examples.municipality.TownApplication;
+import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -45,6 +49,8 @@ public final class BenchLedger implements BenchTables.Origin {
 
     private final ContractBench bench = PlainBench.of(OWN);
     private final List<LoggedEvent> events = new ArrayList<>();
+    private final Map<String, List<Filed>> filed = new HashMap<>();
+    private final Set<String> away = new HashSet<>();
     private long numbers;
 
     /** Something that a contract may revert. */
@@ -73,6 +79,23 @@ public final class BenchLedger implements BenchTables.Origin {
     /** For accounts, signatures and time. */
     public ContractBench bench() {
         return bench;
+    }
+
+    List<Filed> filedBy(String organisation) {
+        return filed.computeIfAbsent(organisation, unused -> new ArrayList<>());
+    }
+
+    /** Says whether the holders of an organisation's dossiers answer other organisations. */
+    public void setAway(String organisation, boolean isAway) {
+        if (isAway) {
+            away.add(organisation);
+        } else {
+            away.remove(organisation);
+        }
+    }
+
+    boolean isAway(String organisation) {
+        return away.contains(organisation);
     }
 
     /** A number that no statement has had. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.DossierOf;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Staff;
@@ -24,15 +25,14 @@ import org.tallystick.contract.approvals.ApprovalsContract.Reject;
 import org.tallystick.contract.approvals.ApprovalsContract.RejectOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
-import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * The town's orders, signed and run through the contract {@code approvals}.
+ * One organisation's orders, signed and run through the contract {@code approvals}.
  *
- * @param steps of all orders; shared by the town and its auditor
+ * @param steps of all orders; shared by the organisation and its auditor
  */
 record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<Step>> steps) implements Orders {
     /** The preparer signs at once. */
@@ -40,7 +40,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
         Operation.require(!wanted.isEmpty(), "NothingToDo");
         Instant now = ledger.bench().now();
         PrepareOrder statement = new PrepareOrder(
-                new Office(kind.role(), BenchKit.TOWN, kind.approverRole()),
+                new Office(kind.role(), dossiers.owner(), kind.approverRole()),
                 kind.name(),
                 ApprovalsContract.hashOf(encoded(wanted)),
                 wanted.size(),
@@ -69,8 +69,12 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
                 ledger.bench().sign(rejecter, new RejectOrder(order, ledger.nextNumber(), end, Optional.empty()))));
     }
 
+    AccountId service() {
+        return ledger.bench().account("service of " + dossiers.owner());
+    }
+
     private <R> R relay(Call<R> call) {
-        return ledger.send(ledger.bench().account(BenchKit.SERVICE), call);
+        return ledger.send(service(), call);
     }
 
     private static List<ApprovalsContract.Step> encoded(List<Step> plain) {
@@ -170,8 +174,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
         public List<Hash> erasures() {
             return calls(Erase.class).stream()
                     .flatMap(erase -> erase.commitments().stream())
-                    .flatMap(commitment -> orders.ledger().query(new EntryOf(commitment)).stream())
-                    .map(entry -> entry.terms().subject().hash())
+                    .flatMap(commitment -> orders.ledger().query(new DossierOf(commitment)).stream())
                     .distinct()
                     .toList();
         }

@@ -98,16 +98,19 @@ record BenchRequest(BenchKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller
         if (kind.isGuarded() != asDraft) {
             throw new IllegalArgumentException(kind.type() + (asDraft ? " is not guarded" : " is guarded"));
         }
-        FileVersion filing = BenchDossiers.filing(edit, kind);
+        if (edit.receiver().isPresent() && !kind.isShared()) {
+            throw new IllegalArgumentException(kind.type() + " is not shared");
+        }
+        FileVersion filing = kit.dossiers().filing(edit, kind);
         List<Call<?>> calls = Stream.concat(Stream.of(filing), Stream.of(with)).toList();
         int number = kit.chain().sendAll(kit.service(), calls).of(filing);
-        VersionId id = new VersionId(BenchDossiers.idOf(edit.id()), number);
-        kit.dossiers().filed().add(new Filed(id, kind, edit.value(), edit.file()));
+        VersionId id = new VersionId(kit.dossiers().idOf(edit.id()), number);
+        kit.dossiers().filed().add(new Filed(id, kind, edit.value(), edit.file(), edit.receiver()));
         return kit.dossiers().version(edit.id(), number, kind.type()).orElseThrow();
     }
 
     @Override
     public void discard(Version<?> draft) {
-        call(new Discard(new VersionId(BenchDossiers.idOf(draft.id()), draft.number())));
+        call(new Discard(new VersionId(kit.dossiers().idOf(draft.id()), draft.number())));
     }
 }
