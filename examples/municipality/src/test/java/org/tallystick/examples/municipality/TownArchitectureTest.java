@@ -46,6 +46,14 @@ class TownArchitectureTest {
                         .doesNotContain("municipality.demo", "node.cluster", "MadeUpProvider"));
     }
 
+    @Test
+    void theServiceNeedsNoCheckerOfInvoices() throws IOException {
+        assertThat(sourcesOfTheService())
+                .allSatisfy(source -> assertThat(source)
+                        .content(StandardCharsets.UTF_8)
+                        .doesNotContain("net.sf.saxon", "com.helger", "external/schema", "TransformerFactory"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"en.js", "nl.js"})
     void everyRefusalHasWordsOnThePages(String language) throws IOException {

@@ -1,0 +1,98 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.tallystick.examples.municipality.demo.story.OfficialRules.RuleSet;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * Judges a UBL invoice or credit note by the schema, by the official rules that it declares to follow, and by its own sums. It shares
+ * no code with the writer. Safe for use by several threads. The first check compiles the rules, which takes seconds.
+ */
+public final class InvoiceCheck {
+    private static final String PEPPOL = "#urn:fdc:peppol.eu:2017:poacc:billing:3.0";
+    private static final String NLCIUS = "#urn:fdc:nen.nl:nlcius:v1.0";
+
+    /**
+     * What a check has found. A finding of a rule begins with the rule's id.
+     *
+     * @param errors of the schema and the official rules
+     * @param warnings of the official rules
+     * @param overlooked wrong sums, numbers and references; the official rules let many of these through
+     */
+    public record Findings(List<String> errors, List<String> warnings, List<String> overlooked) {
+        /** Whether a buyer can book the document. */
+        public boolean isValid() {
+            return errors.isEmpty() && overlooked.isEmpty();
+        }
+
+        /** The findings of all three kinds. */
+        public List<String> all() {
+            return Stream.of(errors, warnings, overlooked).flatMap(List::stream).toList();
+        }
+    }
+
+    private InvoiceCheck() {}
+
+    /**
+     * All that is wrong with a file that must pass as Peppol BIS 3 and also as NLCIUS, warnings included. The file declares one of
+     * them; it is checked a second time with the other's {@code CustomizationID}.
+     */
+    public static List<String> faults(byte[] file) {
+        String text = new String(file, StandardCharsets.UTF_8);
+        String other = text.contains(PEPPOL) ? text.replace(PEPPOL, NLCIUS) : text.replace(NLCIUS, PEPPOL);
+        if (other.equals(text)) {
+            return List.of("the file declares neither Peppol BIS 3 nor NLCIUS");
+        }
+        return Stream.of(file, other.getBytes(StandardCharsets.UTF_8))
+                .flatMap(each -> check(each).all().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Checks a file against the rules that it declares; against EN 16931 if it declares none that are known here. */
+    public static Findings check(byte[] file) {
+        UblElement root;
+        try {
+            root = new UblElement(parse(file));
+        } catch (SAXException | IOException e) {
+            return new Findings(List.of("XML: " + e.getMessage()), List.of(), List.of());
+        }
+        List<String> schemaErrors = OfficialRules.schemaErrors(file);
+        List<String> errors = new ArrayList<>(schemaErrors);
+        List<String> warnings = new ArrayList<>();
+        for (RuleSet rules : declaredRules(root.text("CustomizationID"))) {
+            OfficialRules.run(rules, file, errors, warnings);
+        }
+        // Only a file that fits the schema is sure to have numbers where numbers belong.
+        return new Findings(errors, warnings, schemaErrors.isEmpty() ? InvoiceSums.faults(root) : List.of());
+    }
+
+    private static List<RuleSet> declaredRules(String customization) {
+        if (customization.contains(NLCIUS)) {
+            return List.of(RuleSet.SI_UBL); // includes EN 16931
+        }
+        return customization.contains(PEPPOL) ? List.of(RuleSet.CEN, RuleSet.PEPPOL) : List.of(RuleSet.CEN);
+    }
+
+    private static Element parse(byte[] file) throws SAXException, IOException {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder builder = factory.newDocumentBuilder();
+            builder.setErrorHandler(new DefaultHandler());
+            return builder.parse(new ByteArrayInputStream(file)).getDocumentElement();
+        } catch (ParserConfigurationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

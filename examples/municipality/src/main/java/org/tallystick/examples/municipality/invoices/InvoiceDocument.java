@@ -1,0 +1,110 @@
+package org.tallystick.examples.municipality.invoices;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that an invoice or a credit note says. The page and the XML are two forms of it. It names no worker and no mother.
+ *
+ * <p>Amounts are cents and never negative. They are those that the contract has computed; nothing here rounds.
+ *
+ * @param number unique for its seller
+ * @param credits the number of the invoice that this document corrects; present for a credit note only
+ * @param lines at least one
+ */
+public record InvoiceDocument(
+        String number,
+        Optional<String> credits,
+        Dates dates,
+        Trader seller,
+        Trader buyer,
+        References references,
+        List<Item> lines,
+        Tax tax,
+        long net,
+        long vat) {
+    /** Copies the lines. */
+    public InvoiceDocument {
+        lines = List.copyOf(lines);
+    }
+
+    /** The day of issue, the last day to pay, and the first and last day of the work. */
+    public record Dates(LocalDate issued, LocalDate due, LocalDate first, LocalDate last) {}
+
+    /** The register that has given an organisation its number. */
+    public enum Register {
+        /** Organisatie-identificatienummer, of 20 digits. */
+        OIN,
+        /** The chamber of commerce, 8 digits. */
+        KVK
+    }
+
+    /** A seller or buyer in the Netherlands. {@code vatNumber} is empty if it has none. */
+    public record Trader(
+            String name,
+            String street,
+            String postcode,
+            String town,
+            Register register,
+            String registration,
+            String vatNumber,
+            String iban) {}
+
+    /**
+     * What lets the buyer's financial system match and book the document.
+     *
+     * @param agreement the id of the agreement
+     * @param version of its terms
+     * @param routing the buyer's routing number, or empty
+     * @param booking the buyer's accounting codes, or empty
+     */
+    public record References(String agreement, int version, String title, String routing, String booking) {}
+
+    /** The VAT categories of UNTDID 5305 that occur between Dutch parties. */
+    public enum Category {
+        /** A standard or reduced rate. */
+        S,
+        /** Rated at zero. */
+        Z,
+        /** Exempt. */
+        E,
+        /** Reverse charge: the buyer declares the VAT. */
+        AE,
+        /** Outside the scope of VAT. */
+        O
+    }
+
+    /**
+     * The VAT of all lines.
+     *
+     * @param basisPoints the rate in hundredths of a per cent
+     * @param reason why there is no VAT; may be empty
+     */
+    public record Tax(Category category, int basisPoints, String reason) {}
+
+    /**
+     * A line.
+     *
+     * @param unit a code of UN/ECE Recommendation 20, such as {@code HUR}
+     * @param hundredths the quantity
+     * @param price of one unit
+     */
+    public record Item(String name, String unit, long hundredths, long price, long amount) {}
+
+    /** Whether this document lowers a debt. */
+    public boolean isCreditNote() {
+        return credits.isPresent();
+    }
+
+    /** The amount with VAT. */
+    public long total() {
+        return net + vat;
+    }
+
+    /** A number of hundredths with two decimals. */
+    static String decimal(long hundredths) {
+        return BigDecimal.valueOf(hundredths, 2).toPlainString();
+    }
+}
