@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Intent;
 import org.tallystick.application.KitOperations.AboutKit;
@@ -26,6 +27,8 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
@@ -111,6 +114,17 @@ public final class ApplicationClient {
                 INTENTS.sign(chainId, intent, account, key).signatures());
     }
 
+    /**
+     * Signs a statement of a contract, for a field of a write. The service relays it.
+     *
+     * @param statement makes the record from a random number and an end in five minutes
+     * @throws IllegalArgumentException if no call of the contract takes such a statement
+     */
+    public <S extends Statement> Signed<S> signStatement(
+            ContractCodec contract, BiFunction<Long, Instant, S> statement) {
+        return contract.sign(chainId, statement.apply(number(), end()), account, key);
+    }
+
     /** Sends what {@link #sign} has made of a write; harmless to repeat. */
     public <R> R send(Operation.Write<R> write, SignedWrite signed) {
         return exchange(write, signed);
@@ -151,16 +165,17 @@ public final class ApplicationClient {
     /** Approves an order after checking its hash against its calls, and returns when it has ended. Steps may have failed. */
     public Orders.Summary approve(Hash order) {
         Orders.Summary summary = checked(order).summary();
-        ApproveOrder statement =
-                new ApproveOrder(summary.office(), order, summary.hash(), number(), end(), Optional.empty());
-        call(new SubmitApproval(APPROVALS.sign(chainId, statement, account, key)));
+        call(new SubmitApproval(signStatement(
+                APPROVALS,
+                (number, end) ->
+                        new ApproveOrder(summary.office(), order, summary.hash(), number, end, Optional.empty()))));
         return awaitEnd(order);
     }
 
     /** Rejects an order. */
     public void reject(Hash order) {
-        RejectOrder statement = new RejectOrder(order, number(), end(), Optional.empty());
-        call(new SubmitRejection(APPROVALS.sign(chainId, statement, account, key)));
+        call(new SubmitRejection(
+                signStatement(APPROVALS, (number, end) -> new RejectOrder(order, number, end, Optional.empty()))));
     }
 
     /** Returns when an order has ended, or gives up after about three minutes. Its {@code onEnded} may still be running. */

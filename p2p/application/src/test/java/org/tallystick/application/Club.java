@@ -36,6 +36,9 @@ final class Club extends Application {
     /** Private, not guarded, and may have a photo. */
     record Remark(AccountId from, String text) {}
 
+    /** Shared with another club. */
+    record Challenge(String text) {}
+
     record DraftFellows(List<Fellow> fellows) implements Write<Draft> {}
 
     record ChangeIban(Hash id, String iban) implements Write<Draft> {}
@@ -98,6 +101,7 @@ final class Club extends Application {
         club.keep(Kind.of(Fellow.class).guarded().with(BY_NUMBER).searchedBy(one -> List.of(one.name(), one.number())));
         club.keep(Kind.of(Vendor.class).listed().selfRegistered().with(BY_NAME).searchedBy(one -> List.of(one.name())));
         club.keep(Kind.of(Remark.class).with(BY_SENDER));
+        club.keep(Kind.of(Challenge.class).shared().searchedBy(one -> List.of(one.text())));
         club.order(change);
         club.every(
                 Duration.ofMillis(20),

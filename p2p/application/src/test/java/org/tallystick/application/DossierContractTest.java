@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsPrivate;
 import org.tallystick.application.DossierContract.AsPrivateDraft;
+import org.tallystick.application.DossierContract.AsShared;
 import org.tallystick.application.DossierContract.ChangesAfter;
 import org.tallystick.application.DossierContract.CloseOrder;
 import org.tallystick.application.DossierContract.Discard;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.DossierOf;
 import org.tallystick.application.DossierContract.EnterReading;
 import org.tallystick.application.DossierContract.EnterWrite;
 import org.tallystick.application.DossierContract.FileVersion;
@@ -30,6 +32,7 @@ import org.tallystick.application.DossierContract.MarkReceived;
 import org.tallystick.application.DossierContract.Numbered;
 import org.tallystick.application.DossierContract.PrivateDraft;
 import org.tallystick.application.DossierContract.PrivateSheet;
+import org.tallystick.application.DossierContract.SharedSheet;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.DossierContract.Shelved;
 import org.tallystick.application.DossierContract.VersionId;
@@ -99,6 +102,20 @@ class DossierContractTest {
                 .isInstanceOfSatisfying(
                         ContractRevert.class,
                         revert -> assertThat(revert.code()).isEqualTo(code));
+    }
+
+    @Test
+    void aSharedAttachmentBelongsToOneDossierWhichKeepsItsShelf() throws ContractRevert {
+        Attachment<SharedSheet> sheet = about(new SharedSheet("Kind", "{}", false, Blob.of(Bytes.EMPTY)))
+                .about(AttachmentsContract.addressee("village"));
+
+        bench.call(clerk, filing(new AsShared(sheet, ID), 0));
+
+        assertThat(current()).isEqualTo(1);
+        assertThat(bench.query(new DossierOf(sheet.commitment()))).contains(ID);
+        assertThat(bench.query(new DossierOf(SESSION))).isEmpty();
+        assertReverts("Overtaken", () -> bench.call(clerk, filing(new AsShared(sheet, SESSION), 0)));
+        assertReverts("WrongShelf", () -> bench.call(clerk, filing(unguarded(), 1)));
     }
 
     @Test

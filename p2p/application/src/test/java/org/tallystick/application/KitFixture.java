@@ -68,6 +68,7 @@ public final class KitFixture implements AutoCloseable {
     private final AtomicLong shiftMillis = new AtomicLong();
     private final AtomicInteger keys = new AtomicInteger();
     private final Map<Integer, SqlProjection> projections = new HashMap<>();
+    private int holderCount = Integer.MAX_VALUE;
     private Function<Path, SqlProjection> database = SqlProjection::embedded;
 
     /** Founds the ledger. Each start of a node asks for a new application. */
@@ -96,6 +97,12 @@ public final class KitFixture implements AutoCloseable {
         return this;
     }
 
+    /** Has only the first two nodes hold the dossiers of the first organisation. By default all nodes hold everything. */
+    public KitFixture withTwoHolders() {
+        holderCount = 2;
+        return this;
+    }
+
     /** Starts all nodes, and has the governor decide each organisation's mandate. The first one's may be amended. */
     public KitFixture open(UnaryOperator<Mandate> amend) {
         IntStream.range(0, cluster.size()).forEach(this::start);
@@ -109,7 +116,10 @@ public final class KitFixture implements AutoCloseable {
                 .mapToObj(node -> cluster.identity(node).nodeId().key())
                 .toList();
         for (int node = cluster.size() - 1; node >= 0; node--) {
-            Mandate mandate = new Mandate(cluster.name(node), account(node, Application.SERVICE), holders)
+            List<PublicKey> own = holders.stream()
+                    .limit(node == 0 ? holderCount : holders.size())
+                    .toList();
+            Mandate mandate = new Mandate(cluster.name(node), account(node, Application.SERVICE), own)
                     .signIn(account(node, "sign-in"), STAFF_ROLES.toArray(String[]::new))
                     .office(STAFF_ROLES.get(0));
             for (int other = 1; node == 0 && other < cluster.size(); other++) {
@@ -124,6 +134,11 @@ public final class KitFixture implements AutoCloseable {
     /** Has the governor decide calls. */
     public void decide(List<Call<?>> calls) {
         cluster.decideThrough(ledger(0), calls.toArray(Call<?>[]::new));
+        awaitAllNodes();
+    }
+
+    /** Returns once all nodes have the blocks that the first has now. */
+    public void awaitAllNodes() {
         cluster.awaitHeight(
                 ledger(0).head().height(), IntStream.range(0, cluster.size()).toArray());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,15 +29,24 @@ import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
-/** A club and its auditor, each with a node and a service of its own. */
+/** A club and its auditor, each with a node and a service of its own. A third node is for the {@link SharingStory}. */
 class TwoOrganisationsTest {
+    private final List<Club> started = new ArrayList<>();
+
     @TempDir
     Path directory;
 
+    private Club newClub() {
+        Club club = new Club((order, clerk) -> {});
+        started.add(club);
+        return club;
+    }
+
     @Test
     void theAuditorSeesWhoDidWhatAndTheClubSurvivesAnEmptyDatabase() {
-        try (KitFixture fixture = new KitFixture(directory, () -> new Club((order, clerk) -> {}), "club", "audit")) {
-            fixture.open(mandate -> mandate);
+        try (KitFixture fixture = new KitFixture(directory, this::newClub, "club", "audit", "rival")) {
+            started.clear(); // the fixture has only asked for the contracts
+            fixture.withTwoHolders().open(mandate -> mandate);
             ApplicationClient anna = fixture.staff(0, "anna", "officer");
             ApplicationClient bram = fixture.staff(0, "bram", "officer");
             anna.call(new TellName("Anna Aal"));
@@ -58,9 +68,11 @@ class TwoOrganisationsTest {
 
             fixture.database(unused -> SqlProjection.embedded(directory.resolve("empty")));
             fixture.start(0);
+            started.set(0, started.remove(started.size() - 1));
             assertThat(anna.call(new FindFellows("zoe"))).hasSize(1);
             assertThat(anna.call(ListOrders.first(false)).orders()).hasSize(3);
 
+            new SharingStory(fixture, started).play(anna, bram);
             assertOnlyTheDraftIsErasedInTime(fixture, anna, dropped);
         }
     }

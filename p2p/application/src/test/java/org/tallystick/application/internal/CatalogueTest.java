@@ -25,6 +25,15 @@ class CatalogueTest {
     }
 
     @Test
+    void aSharedKindHasItsOwnShelfAndIsNeitherListedNorGuarded() {
+        Kind<Payee> shared = Kind.of(Payee.class).shared();
+
+        assertThat(Catalogue.shelfOf(shared.searchedBy(payee -> List.of()))).isEqualTo(Shelf.SHARED);
+        assertThatThrownBy(shared::listed).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(shared::guarded).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
     void aGuardedKindOnAShelfWithoutGuardDoesNotExist() throws MalformedException {
         assertThat(catalogue.valueOf(sheet, Shelf.PRIVATE_GUARDED)).contains(new Payee("NL01"));
         assertThat(catalogue.valueOf(sheet, Shelf.PRIVATE)).isEmpty();

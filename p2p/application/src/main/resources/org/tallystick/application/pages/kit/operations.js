@@ -3,7 +3,7 @@ import { session, storedTrust } from '../../parts.js';
 import { connect } from '../../tallystick.js';
 import { isUnreachable, refuse } from './errors.js';
 import { signDraft } from './orders.js';
-import { sendWrite } from './requests.js';
+import { sendWrite, signFreshStatement } from './requests.js';
 import { settings, storageKey } from './state.js';
 import { SECOND } from './time.js';
 
@@ -83,6 +83,20 @@ export async function write(operation, fields = {}, { client = session.client } 
     await signDraft(client, draft);
   }
   return answer;
+}
+
+/**
+ * Signs a statement of a contract, and calls a write that has it as its field `signed`. Each call signs a new
+ * statement, so the contract must refuse a second one about the same matter.
+ * @param {string} operation
+ * @param {{contract: string, statement: string, fields: object}} what the record's name, and its fields without
+ *   `number`, `validUntil` and `submitter`
+ * @param {object} [others] further fields of the write
+ * @returns {Promise<any>} as `write`
+ */
+export async function signAndWrite(operation, { contract, statement, fields }, others = {}) {
+  const signed = await signFreshStatement(session.client, contract, statement, fields);
+  return write(operation, { ...others, signed });
 }
 
 /**
