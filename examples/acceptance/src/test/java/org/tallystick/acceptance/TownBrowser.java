@@ -9,7 +9,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 
 /**
@@ -29,17 +33,19 @@ abstract class TownBrowser extends InBrowser {
     private static final int DESK = 1280;
     private static final int MAX_TABS = 200;
 
-    private static MadeUpTown shared;
+    private static final Map<Cast, MadeUpTown> SHARED = new ConcurrentHashMap<>();
 
-    final MadeUpTown town = sharedTown();
+    final MadeUpTown town;
 
     String language = "en";
 
-    private static synchronized MadeUpTown sharedTown() {
-        if (shared == null) {
-            shared = MadeUpTown.startTemporary();
-        }
-        return shared;
+    TownBrowser() {
+        this(Cast.BENEFITS_ONLY);
+    }
+
+    /** All tests with the same cast share one ledger. Those of agreements and care take {@link Cast#SMALL_REGION}. */
+    TownBrowser(Cast cast) {
+        town = SHARED.computeIfAbsent(cast, MadeUpTown::startTemporary);
     }
 
     /** Prints what the pages showed last, for a test that has failed. */
@@ -66,7 +72,8 @@ abstract class TownBrowser extends InBrowser {
         return open(town.uri(), path);
     }
 
-    private Page open(URI gateway, String path) {
+    /** The same at any organisation's gateway. */
+    Page open(URI gateway, String path) {
         return visitor(language, language.equals("nl") ? PHONE : DESK, gateway + "/app/#/" + path);
     }
 
@@ -78,6 +85,13 @@ abstract class TownBrowser extends InBrowser {
     /** A new browser in which the auditor has signed in. */
     Page auditor() {
         return signIn(open(town.auditorUri(), "audit"), MadeUpTown.AUDITOR_NAME);
+    }
+
+    /** A new browser at a path such as {@code contracts}, in which one of an organisation's staff with a role has signed in. */
+    Page staff(MadeUpOrganisation organisation, String role, int index, String path) {
+        return signIn(
+                open(organisation.uri(), path),
+                organisation.member().namesOf(role).get(index));
     }
 
     private static Page signIn(Page page, String name) {

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 
 /**
  * Four organisations found a ledger and use it, also while one of them is away. Here their nodes run in one process, on
- * ports of 127.0.0.1 that the system chooses. In earnest each organisation has its {@link Organisation} on a machine of its
+ * ports of 127.0.0.1 that the system chooses. In earnest each organisation has its {@link FoundingMember} on a machine of its
  * own, on a port that the others know.
  */
 public final class FourNodes implements AutoCloseable {
@@ -34,18 +34,18 @@ public final class FourNodes implements AutoCloseable {
 
     /** Opens the four nodes in a directory; founds their ledger if there is none yet. */
     FourNodes(Path directory, char[] passphrase) throws Exception {
-        List<Organisation> organisations = new ArrayList<>();
+        List<FoundingMember> organisations = new ArrayList<>();
         for (String name : NAMES) {
-            organisations.add(new Organisation(name, directory.resolve(name), passphrase));
+            organisations.add(new FoundingMember(name, directory.resolve(name), passphrase));
         }
         if (!Files.exists(organisations.get(0).genesisFile())) {
             Genesis genesis = genesis(organisations);
-            for (Organisation organisation : organisations) {
+            for (FoundingMember organisation : organisations) {
                 GenesisFile.save(organisation.genesisFile(), genesis);
             }
         }
         List<InetSocketAddress> addresses = new ArrayList<>();
-        for (Organisation organisation : organisations) {
+        for (FoundingMember organisation : organisations) {
             InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             Ledger node = organisation.open(any, List.copyOf(addresses));
             nodes.add(node);
@@ -54,7 +54,7 @@ public final class FourNodes implements AutoCloseable {
         }
     }
 
-    private static Genesis genesis(List<Organisation> organisations) {
+    private static Genesis genesis(List<FoundingMember> organisations) {
         Genesis.Builder genesis = Genesis.builder("four-nodes", BftEngine.NAME, Instant.now())
                 .contract(TokenContract.ID, TokenContract.VERSION);
         organisations.forEach(organisation -> genesis.validator(organisation.validator()));

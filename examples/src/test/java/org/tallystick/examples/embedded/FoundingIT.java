@@ -23,7 +23,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.cluster.Organisation;
+import org.tallystick.examples.cluster.FoundingMember;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 
@@ -42,8 +42,8 @@ class FoundingIT {
         nodes.forEach(Ledger::close);
     }
 
-    private Organisation organisation(String name) throws IOException {
-        return new Organisation(name, directory.resolve(name), ("the secret of " + name).toCharArray());
+    private FoundingMember organisation(String name) throws IOException {
+        return new FoundingMember(name, directory.resolve(name), ("the secret of " + name).toCharArray());
     }
 
     /** What an organisation hands to the others. */

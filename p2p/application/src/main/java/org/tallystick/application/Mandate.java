@@ -1,7 +1,9 @@
 package org.tallystick.application;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract.Shelf;
@@ -25,8 +27,8 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
-import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.schema.ValueJson;
 
@@ -63,11 +65,11 @@ public final class Mandate {
     }
 
     /**
-     * Begins the mandate that the kit's settings describe. The holders are the validators of the organisation and of
+     * Begins the mandate that the kit's settings describe. The holders are the {@linkplain #nodeOf nodes} of the organisation and of
      * {@link Application#SECOND_HOLDER}, which a ledger with one validator does not need. The service of a node that
      * {@linkplain Application#AUDITS audits} becomes inspector there. On a ledger without members no account is admitted. May block.
      *
-     * @throws org.tallystick.node.SettingException if a setting names no validator
+     * @throws org.tallystick.node.SettingException if a setting names no organisation with a node
      */
     public static Mandate of(Values values, Ledger ledger) {
         List<PublicKey> holders = new ArrayList<>(List.of(nodeOf(Application.ORGANISATION, values, ledger)));
@@ -86,20 +88,25 @@ public final class Mandate {
     }
 
     /**
-     * The node of the validator whose name an option has.
+     * The node of the organisation whose name an option has: its validator, or else the first node that it has admitted. May block.
      *
      * @throws org.tallystick.node.SettingException if there is none
      */
     public static PublicKey nodeOf(String option, Values values, Ledger ledger) {
-        List<Validator> validators = ledger.config().validators().validators();
-        return validators.stream()
-                .filter(validator -> validator.name().equals(values.text(option)))
-                .map(validator -> validator.node().key())
-                .findFirst()
-                .orElseThrow(() -> values.wrong(
-                        option,
-                        "give one of the organisations "
-                                + validators.stream().map(Validator::name).toList()));
+        Map<String, NodeId> nodes = new LinkedHashMap<>();
+        ledger.config().validators().validators().forEach(validator -> nodes.put(validator.name(), validator.node()));
+        if (ledger.genesis().lists(MembersContract.ID)) {
+            ledger.query(new MembersContract.AllMembers()).join().organisations().stream()
+                    .filter(member ->
+                            !member.name().isEmpty() && !member.nodes().isEmpty())
+                    .forEach(member ->
+                            nodes.putIfAbsent(member.name(), member.nodes().get(0)));
+        }
+        NodeId node = nodes.get(values.text(option));
+        if (node == null) {
+            throw values.wrong(option, "give one of the organisations " + nodes.keySet());
+        }
+        return node.key();
     }
 
     /** Keeps each version for another time than seven years. */

@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
@@ -18,24 +19,33 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.agreements.AgreementsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
+import org.tallystick.examples.municipality.books.BooksPart;
+import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.FiguresPart;
 import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
+import org.tallystick.examples.municipality.overview.OverviewPart;
 import org.tallystick.examples.municipality.paper.PaperPart;
 import org.tallystick.examples.municipality.paper.Pins;
+import org.tallystick.examples.municipality.parties.PartiesPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.examples.municipality.schemes.SchemesPart;
 import org.tallystick.examples.municipality.shops.ShopsPart;
+import org.tallystick.examples.municipality.suppliers.SuppliersPart;
 import org.tallystick.examples.municipality.till.TillPart;
+import org.tallystick.examples.municipality.work.WorkPart;
 import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * The application that the setting {@code application=municipality} loads: at the town's node, and with {@code application.audits}
- * at the auditor's. The other organisations run plain nodes. {@code docs/run-a-town.md} has the steps.
+ * The application that the setting {@code application=municipality} loads: at the node of each organisation that has a
+ * {@link TownSubject}, and with {@code application.audits} at the auditor's. {@code docs/run-a-town.md} has the steps.
  */
 public final class TownApplication extends Application {
     /** The value of the setting {@code application}. */
@@ -57,12 +67,23 @@ public final class TownApplication extends Application {
             AuditPart::install,
             FiguresPart::install);
 
+    /** The same for agreements. */
+    private static final List<BiConsumer<Organisation, Definition>> AGREEMENT_PARTS = List.of(
+            PartiesPart::install,
+            AgreementsPart::install,
+            WorkPart::install,
+            InvoicesPart::install,
+            BooksPart::install,
+            OverviewPart::install,
+            SuppliersPart::install);
+
     /** Asks what every page shows of the town. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
 
     /**
      * The public part of the {@link TownSettings}.
      *
+     * @param organisation the name on the ledger of the organisation that runs this node
      * @param isOperator whether this is the town's node, and not the auditor's
      * @param isTrial whether its staff are made up
      * @param height of its last block
@@ -74,6 +95,8 @@ public final class TownApplication extends Application {
             String objections,
             String regulation,
             String publicUrl,
+            List<TownSubject> subjects,
+            String organisation,
             boolean isOperator,
             boolean isTrial,
             long height) {}
@@ -93,7 +116,12 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Option> ownOptions() {
-        return Stream.of(TownSettings.OPTIONS, TownMandate.OPTIONS, StaffSignIn.OPTIONS)
+        return Stream.of(
+                        List.of(TownSubject.OPTION),
+                        TownSettings.OPTIONS,
+                        TownMandate.OPTIONS,
+                        BooksPart.OPTIONS,
+                        StaffSignIn.OPTIONS)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -110,27 +138,54 @@ public final class TownApplication extends Application {
 
     @Override
     protected void define(Definition application) {
-        Values values = application.setup().values();
+        Setup setup = application.setup();
         Kit kit = application.kit();
+        Set<TownSubject> subjects = TownSubject.read(setup.values());
+        boolean hasBenefits = subjects.contains(TownSubject.BENEFITS);
         boolean isOperator = kit.organisation().equals(kit.responsible());
-        Optional<Signer> pinKey = isOperator ? Optional.of(pinKey(values, kit)) : Optional.empty();
-        Town town = new Town(kit, TownSettings.read(application.setup(), isOperator), pinKey);
+        TownSettings settings =
+                hasBenefits ? TownSettings.read(setup, isOperator) : TownSettings.withoutBenefits(setup);
+        if (hasBenefits) {
+            defineBenefits(application, settings, isOperator);
+        }
+        installParts(new Organisation(kit, settings.name(), settings.publicUrl()), subjects, application);
 
-        StaffSignIn.fromSettings(values).install(application);
-        application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
+        StaffSignIn.fromSettings(setup.values()).install(application);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
-        boolean isTrial = values.text("sign-in.provider").equals("made-up");
-        application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town, isTrial));
+        boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
+        application.read(
+                AboutTown.class,
+                Access.of(caller -> true),
+                (about, request) -> factsOf(kit, settings, subjects, isTrial));
+    }
+
+    private static void defineBenefits(Definition application, TownSettings settings, boolean isOperator) {
+        Kit kit = application.kit();
+        Optional<Signer> pinKey =
+                isOperator ? Optional.of(pinKey(application.setup().values(), kit)) : Optional.empty();
+        Town town = new Town(kit, settings, pinKey);
+        application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
         // The pages draw every QR code themselves, since each holds a secret.
         QrOperations.install(application, Access.of(caller -> false), town.shops());
         installParts(town, application);
     }
 
-    /** Registers the dossiers, orders and operations of all subjects. These need nothing of the node but the kit. */
+    /** Registers the dossiers, orders and operations of the benefits. These need nothing of the node but the kit. */
     static void installParts(Town town, Definition application) {
         application.keep(Household.KIND);
         application.keep(Business.KIND);
         PARTS.forEach(part -> part.accept(town, application));
+    }
+
+    /** The same for agreements and care, as far as they are among some subjects. */
+    static void installParts(Organisation organisation, Set<TownSubject> subjects, Definition application) {
+        if (subjects.contains(TownSubject.AGREEMENTS)) {
+            application.oversight(Organisation.BUDGET_HOLDER, Organisation.MANAGER);
+            AGREEMENT_PARTS.forEach(part -> part.accept(organisation, application));
+        }
+        if (subjects.contains(TownSubject.CARE)) {
+            CarePart.install(organisation, application);
+        }
     }
 
     private static Signer pinKey(Values values, Kit kit) {
@@ -142,8 +197,7 @@ public final class TownApplication extends Application {
         return key;
     }
 
-    private static TownFacts factsOf(Town town, boolean isTrial) {
-        TownSettings settings = town.settings();
+    private static TownFacts factsOf(Kit kit, TownSettings settings, Set<TownSubject> subjects, boolean isTrial) {
         return new TownFacts(
                 settings.name(),
                 settings.address(),
@@ -151,8 +205,10 @@ public final class TownApplication extends Application {
                 settings.objections(),
                 settings.regulation(),
                 settings.publicUrl().toString(),
-                town.isOperator(),
+                List.copyOf(subjects),
+                kit.organisation(),
+                kit.organisation().equals(kit.responsible()),
                 isTrial,
-                town.kit().ledger().head().height());
+                kit.ledger().head().height());
     }
 }

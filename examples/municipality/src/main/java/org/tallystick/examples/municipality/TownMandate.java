@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Application;
@@ -8,11 +9,12 @@ import org.tallystick.application.Mandate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
-/** What the governors give the town, or its auditor, before the application can work. {@code docs/who-can-do-what.md} says why. */
+/** What the governors give an organisation before the application can work. {@code docs/who-can-do-what.md} says why. */
 final class TownMandate {
     private static final Option AUDITOR =
             new Option("auditor", "", "The organisation that audits the town, and holds its listed dossiers");
@@ -33,13 +35,37 @@ final class TownMandate {
         if (!values.text(Application.AUDITS).isEmpty()) {
             return mandate.signIn(values, Town.AUDITOR).calls();
         }
-        List<PublicKey> listedHolders = Stream.of(Application.ORGANISATION, Application.SECOND_HOLDER, AUDITOR.key())
+        Set<TownSubject> subjects = TownSubject.read(values);
+        mandate.signIn(values, staffRolesOf(subjects).toArray(String[]::new));
+        if (subjects.contains(TownSubject.BENEFITS)) {
+            mandate.office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
+                    .listedHolders(listedHolders(values, ledger));
+        }
+        if (subjects.contains(TownSubject.AGREEMENTS)) {
+            addAgreements(mandate);
+        }
+        return mandate.calls();
+    }
+
+    /** Adds what an organisation needs for agreements, beside its service and its sign-in. */
+    static Mandate addAgreements(Mandate mandate) {
+        return mandate.office(Organisation.BUDGET_HOLDER);
+    }
+
+    private static List<String> staffRolesOf(Set<TownSubject> subjects) {
+        return subjects.stream()
+                .flatMap(subject -> switch (subject) {
+                    case BENEFITS -> Stream.of(Town.OFFICER);
+                    case AGREEMENTS -> Organisation.STAFF_ROLES.stream();
+                    case CARE -> CarePart.STAFF_ROLES.stream();
+                })
+                .toList();
+    }
+
+    private static List<PublicKey> listedHolders(Values values, Ledger ledger) {
+        return Stream.of(Application.ORGANISATION, Application.SECOND_HOLDER, AUDITOR.key())
                 .map(option -> Mandate.nodeOf(option, values, ledger))
                 .distinct()
                 .toList();
-        return mandate.signIn(values, Town.OFFICER)
-                .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
-                .listedHolders(listedHolders)
-                .calls();
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.Application;
 import org.tallystick.application.bank.Iban;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Setup;
@@ -31,6 +32,8 @@ public record TownSettings(
         String iban,
         Optional<String> bic,
         URI publicUrl) {
+    private static final Option OWN_NAME =
+            new Option("name", "", "Without benefits: the organisation's name as its pages show it");
     private static final Option NAME = new Option("town.name", "", "The town's name as people read it");
     private static final Option ADDRESS = new Option("town.address", "", "The sender of letters, on one line");
     private static final Option HELP = new Option("town.help", "", "Where people reach a person: telephone and desk");
@@ -41,7 +44,7 @@ public record TownSettings(
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
     private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank asks for it");
 
-    static final List<Option> OPTIONS = List.of(NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
+    static final List<Option> OPTIONS = List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
 
     /** Reads and checks the settings; an error names the one that is wrong. */
     static TownSettings read(Setup setup, boolean isOperator) {
@@ -61,6 +64,14 @@ public record TownSettings(
                 isOperator ? values.read(IBAN.key(), Iban::new).value() : "",
                 given(values, BIC).map(text -> values.read(BIC.key(), TownSettings::checkedBic)),
                 pagesOf(setup.settings()));
+    }
+
+    /** For an organisation without benefits, which needs none of these settings. Its name is by default that on the ledger. */
+    static TownSettings withoutBenefits(Setup setup) {
+        Values values = setup.values();
+        String name = given(values, OWN_NAME).orElse(values.text(Application.ORGANISATION));
+        return new TownSettings(
+                name, "", values.text(HELP.key()), "", "", "", Optional.empty(), pagesOf(setup.settings()));
     }
 
     private static Optional<String> given(Values values, Option option) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,10 +28,13 @@ class TownSettingsTest {
             "town.iban", "nl91 abna 0417 1643 00"));
 
     private TownSettings read(boolean isOperator) {
+        return withSetup(setup -> TownSettings.read(setup, isOperator));
+    }
+
+    private <T> T withSetup(Function<Setup, T> reader) {
         try (NodeSettings settings = new NodeSettings("", node, town)) {
             Values values = settings.applicationValues().orElseThrow();
-            return TownSettings.read(
-                    new Setup(settings, values, Ledger.builder(), Optional.empty(), Optional.empty()), isOperator);
+            return reader.apply(new Setup(settings, values, Ledger.builder(), Optional.empty(), Optional.empty()));
         }
     }
 
@@ -54,6 +58,38 @@ class TownSettingsTest {
         assertThatThrownBy(() -> read(true))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContaining("application." + key);
+    }
+
+    @Test
+    void anOrganisationWithoutBenefitsNeedsNoneOfThem() {
+        town.clear();
+        town.put("organisation", "insurer");
+        assertThat(withSetup(TownSettings::withoutBenefits).name()).isEqualTo("insurer");
+        town.put("name", "Eendracht");
+        assertThat(withSetup(TownSettings::withoutBenefits).name()).isEqualTo("Eendracht");
+    }
+
+    @Test
+    void subjectsAreAListAndBenefitsByDefault() {
+        assertThat(subjects()).containsExactly(TownSubject.BENEFITS);
+        town.put("subjects", "care, agreements");
+        assertThat(subjects()).containsExactly(TownSubject.AGREEMENTS, TownSubject.CARE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "care, '', add agreements",
+        "invoices, '', not \"invoices\"",
+        "'', '', expected",
+        "agreements, delft, audits"
+    })
+    void wrongSubjectsAreExplained(String subjects, String audits, String advice) {
+        town.putAll(Map.of("subjects", subjects, "audits", audits));
+        assertThatThrownBy(this::subjects).hasMessageContainingAll("application.subjects", advice);
+    }
+
+    private Set<TownSubject> subjects() {
+        return withSetup(setup -> TownSubject.read(setup.values()));
     }
 
     @Test

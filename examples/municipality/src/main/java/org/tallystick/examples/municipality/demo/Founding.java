@@ -6,6 +6,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,33 +23,37 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
+import org.tallystick.examples.municipality.TownSubject;
+import org.tallystick.examples.municipality.demo.Cast.CastMember;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** Gives the made-up organisations what {@code docs/run-a-town.md} has real ones make. Every step can be repeated. */
-final class Founding {
-    /** In the order in which they vote, so that the other three decide without the municipality. */
-    static final List<String> GOVERNORS =
-            List.of(MadeUpTown.FOUNDATION, MadeUpTown.NEIGHBOUR, MadeUpTown.AUDITOR, MadeUpTown.TOWN);
-
+/**
+ * Gives the made-up organisations what {@code docs/run-a-town.md} has real ones make. Every step can be repeated.
+ *
+ * @param cluster has a node for each member of the cast
+ */
+record Founding(Cast cast, LocalCluster cluster) {
     private static final String PASSPHRASE = "made-up town";
 
-    private Founding() {}
-
     /** Founds the ledger, or resumes the one that the directory has. */
-    static LocalCluster cluster(Path directory, Instant now) {
+    static Founding in(Path directory, Cast cast, Instant now) {
         TownApplication application = new TownApplication();
         LocalCluster.Builder cluster = LocalCluster.in(directory)
                 .network("kerfstede")
-                .names(MadeUpTown.ORGANISATIONS.toArray(String[]::new))
-                .governors(GOVERNORS.toArray(String[]::new))
+                .validators(Cast.VALIDATORS)
+                .observers(cast.members().size() - Cast.VALIDATORS)
+                .names(cast.ids().toArray(String[]::new))
+                .governors(cast.governors().toArray(String[]::new))
                 .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .genesis(genesis -> genesis.timestamp(now))
@@ -55,32 +61,30 @@ final class Founding {
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
         application.contracts().forEach(cluster::contract);
-        return cluster.found();
+        return new Founding(cast, cluster.found());
     }
 
     /** Writes an organisation's keys, genesis and settings. Its gateway keeps its port, if that is free. */
-    static void install(LocalCluster cluster, String name, Path home) {
+    void install(String name, Path home) {
         try {
-            writeFiles(cluster, name, home);
+            writeFiles(cast.member(name), home);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the files in " + home, e);
         }
     }
 
-    private static void writeFiles(LocalCluster cluster, String name, Path home) throws IOException {
-        int index = MadeUpTown.ORGANISATIONS.indexOf(name);
-        Map<String, String> settings = new HashMap<>(ofNode(cluster, index));
-        if (name.equals(MadeUpTown.TOWN) || name.equals(MadeUpTown.AUDITOR)) {
+    private void writeFiles(CastMember member, Path home) throws IOException {
+        int index = cast.ids().indexOf(member.id());
+        Map<String, String> settings = ofNode(index);
+        if (member.hasApplication()) {
             String before = MadeUpNode.read(home).getProperty("gateway.listen");
             int port = before == null
                     ? cluster.reservePort()
                     : cluster.reservePort(URI.create("//" + before).getPort());
-            settings.putAll(ofApplication(name, port));
-            settings.putAll(name.equals(MadeUpTown.TOWN) ? ofTown() : ofAuditor());
+            settings.putAll(ofApplication(member, port));
+            settings.putAll(ofSubjects(member));
         } else {
             settings.put("projection", "false");
-            settings.put(
-                    "hold-for", name.equals(MadeUpTown.NEIGHBOUR) ? MadeUpTown.TOWN + "," + MadeUpTown.AUDITOR : "");
         }
         MadeUpNode.set(home, settings);
         GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
@@ -88,53 +92,70 @@ final class Founding {
             Files.writeString(home.resolve("passphrase"), PASSPHRASE);
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
-        if (name.equals(MadeUpTown.TOWN) && !Files.exists(home.resolve("account.p12"))) {
-            PrivateKey governor = cluster.governorKey(GOVERNORS.indexOf(name));
-            KeyFile.create(home.resolve("account.p12"), NodeSettings.ACCOUNT_KEY, governor, PASSPHRASE.toCharArray());
+        if (member.id().equals(MadeUpTown.TOWN) && !Files.exists(home.resolve("account.p12"))) {
+            KeyFile.create(
+                    home.resolve("account.p12"),
+                    NodeSettings.ACCOUNT_KEY,
+                    governorKey(member.id()),
+                    PASSPHRASE.toCharArray());
         }
     }
 
-    private static Map<String, String> ofNode(LocalCluster cluster, int index) {
+    PrivateKey governorKey(String organisation) {
+        return cluster.governorKey(cast.governors().indexOf(organisation));
+    }
+
+    private Map<String, String> ofNode(int index) {
+        String name = cluster.name(index);
         String peers = IntStream.range(0, cluster.size())
                 .filter(peer -> peer != index)
                 .mapToObj(peer -> "127.0.0.1:" + cluster.address(peer).getPort())
                 .collect(Collectors.joining(","));
-        AccountId governor = AccountCodec.idOf(
-                cluster.governorKey(GOVERNORS.indexOf(cluster.name(index))).publicKey());
-        return Map.of(
-                "listen",
-                "127.0.0.1:" + cluster.address(index).getPort(),
-                "peers",
-                peers,
-                "governor",
-                governor.hash().toHex(),
-                "keeper",
-                String.valueOf(
-                        cluster.name(index).equals(MadeUpTown.TOWN)), // one is enough, and key files are slow to open
-                "accept-decided-code",
-                "true");
+        Map<String, String> settings = new HashMap<>();
+        settings.put("listen", "127.0.0.1:" + cluster.address(index).getPort());
+        settings.put("peers", peers);
+        settings.put("hold-for", String.join(",", cast.heldBy(name)));
+        // One keeper is enough, and key files are slow to open.
+        settings.put("keeper", String.valueOf(name.equals(MadeUpTown.TOWN)));
+        settings.put("accept-decided-code", "true");
+        if (index < Cast.VALIDATORS) {
+            AccountId governor = AccountCodec.idOf(governorKey(name).publicKey());
+            settings.put("governor", governor.hash().toHex());
+        }
+        return settings;
     }
 
-    private static Map<String, String> ofApplication(String name, int port) {
+    private static Map<String, String> ofApplication(CastMember member, int port) {
         return Map.of(
                 "application",
                 TownApplication.NAME,
                 "application.organisation",
-                name,
+                member.id(),
+                "application.subjects",
+                member.subjects().stream().sorted().map(TownSubject::word).collect(Collectors.joining(",")),
                 "application.second-holder",
-                MadeUpTown.NEIGHBOUR,
-                "application.town.name",
-                "Kerfstede",
+                member.secondHolder(),
                 "application.sign-in.provider",
                 "made-up",
+                "application.sign-in.made-up-persons",
+                member.staff().stream()
+                        .map(person -> person.name() + "=" + person.role())
+                        .collect(Collectors.joining("; ")),
                 "gateway.listen",
                 "127.0.0.1:" + port,
                 "gateway.work-millis",
                 "10000"); // all made-up people share one address
     }
 
-    private static Map<String, String> ofTown() {
+    private static Map<String, String> ofSubjects(CastMember member) {
+        if (!member.subjects().contains(TownSubject.BENEFITS)) {
+            return Map.of("application.name", member.name());
+        } else if (member.id().equals(MadeUpTown.AUDITOR)) {
+            return Map.of("application.town.name", member.name(), "application.audits", MadeUpTown.TOWN);
+        }
         return Map.of(
+                "application.town.name",
+                member.name(),
                 "application.auditor",
                 MadeUpTown.AUDITOR,
                 "application.town.address",
@@ -144,30 +165,45 @@ final class Founding {
                 "application.town.objections",
                 "Postbus 1, 9999 ZZ Kerfstede",
                 "application.town.iban",
-                MadeUpTown.IBAN,
-                "application.sign-in.made-up-persons",
-                persons(MadeUpTown.OFFICERS, Town.OFFICER));
+                MadeUpTown.IBAN);
     }
 
-    private static Map<String, String> ofAuditor() {
-        return Map.of(
-                "hold-for", MadeUpTown.TOWN,
-                "application.audits", MadeUpTown.TOWN,
-                "application.sign-in.made-up-persons", persons(List.of(MadeUpTown.AUDITOR_NAME), Town.AUDITOR));
-    }
-
-    private static String persons(List<String> names, String role) {
-        return names.stream().map(name -> name + "=" + role).collect(Collectors.joining("; "));
+    /** Has the governors admit the organisations that do not validate, unless they have. */
+    void admitMembers(Ledger ledger) {
+        List<Call<?>> calls = new ArrayList<>();
+        for (int index = Cast.VALIDATORS; index < cluster.size(); index++) {
+            String name = cluster.name(index);
+            if (ledger.query(new MembersContract.AllMembers()).join().find(name).isEmpty()) {
+                calls.add(new MembersContract.AdmitOrganisation(name));
+                calls.add(new MembersContract.AdmitNode(
+                        name, cluster.identity(index).nodeId()));
+            }
+        }
+        decide(ledger, calls);
     }
 
     /** Has the governors decide what {@code tallystick propose mandate} would propose for an organisation, unless they have. */
-    static void giveMandate(LocalCluster cluster, Ledger ledger, String name, NodeSettings settings) {
+    void giveMandate(Ledger ledger, String name, NodeSettings settings) {
         if (!hasMandate(ledger, name)) {
-            List<Call<?>> calls = settings.application()
+            List<Call<?>> calls = new ArrayList<>(settings.application()
                     .orElseThrow()
-                    .mandate(settings.applicationValues().orElseThrow(), ledger);
-            cluster.decideThrough(ledger, calls.toArray(Call<?>[]::new));
+                    .mandate(settings.applicationValues().orElseThrow(), ledger));
+            // Last, so that a mandate which a kill has cut short is given again.
+            calls.sort(Comparator.comparing(Founding::appointsClerk));
+            decide(ledger, calls);
         }
+    }
+
+    private void decide(Ledger ledger, List<Call<?>> calls) {
+        for (int from = 0; from < calls.size(); from += Proposal.MAX_CALLS) {
+            List<Call<?>> part = calls.subList(from, Math.min(calls.size(), from + Proposal.MAX_CALLS));
+            cluster.decideThrough(ledger, part.toArray(Call<?>[]::new));
+        }
+    }
+
+    private static boolean appointsClerk(Call<?> call) {
+        return call instanceof AccessContract.Grant grant
+                && grant.holder().role().equals(DossierContract.CLERK);
     }
 
     private static boolean hasMandate(Ledger ledger, String name) {

@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.demo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,23 +13,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
-import org.tallystick.application.KitOperations.ShowSteps;
-import org.tallystick.application.KitOperations.StepView;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Orders.Standing;
-import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.signin.MadeUpProvider;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Query;
@@ -40,14 +32,15 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * Four organisations on this machine, each with a node and a directory of the program's kind. It holds the keys of all governors,
- * and one clock for all. Safe for use by several threads, as long as they start and stop different nodes.
+ * The organisations of a {@link Cast} on this machine, each with a node and a directory of the program's kind. It holds the keys of
+ * all governors, and one clock for all. Safe for use by several threads, as long as they start and stop different nodes.
  */
 public final class MadeUpTown implements AutoCloseable {
     /** The organisation that runs the schemes, and the first name of each. */
@@ -56,14 +49,11 @@ public final class MadeUpTown implements AutoCloseable {
     /** It holds the second copy of all dossiers. */
     public static final String NEIGHBOUR = "neighbour";
 
-    /** It only validates and governs. Its node always runs in this JVM. */
+    /** It validates and governs; in a region it gives maternity care. Its node always runs in this JVM. */
     public static final String FOUNDATION = "foundation";
 
     /** It runs the application to audit the town. */
     public static final String AUDITOR = "auditor";
-
-    /** All four. */
-    public static final List<String> ORGANISATIONS = List.of(TOWN, NEIGHBOUR, FOUNDATION, AUDITOR);
 
     /** The names of the town's officers. */
     public static final List<String> OFFICERS = List.of("Olga Visser", "Omar Haddad", "Otto de Wit");
@@ -77,28 +67,36 @@ public final class MadeUpTown implements AutoCloseable {
     /** The directory, in the town's, where libraries unpack their native code. A killed process leaves that behind. */
     public static final String NATIVE = "native";
 
-    /** Staff sign in again when less than this is left. */
-    private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
-
-    private record StaffSession(ApplicationClient client, Instant until) {}
-
     private final Path directory;
-    private final boolean processes;
+    private final Cast cast;
+    private final Set<String> inProcesses;
     private final FileChannel lock;
     private final SharedClock clock;
+    private final Founding founding;
     private final LocalCluster cluster;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
-    private final Map<String, StaffSession> sessions = new HashMap<>(); // guarded by itself
+    private final Map<String, MadeUpOrganisation> organisations = new ConcurrentHashMap<>();
+    private final Map<String, ApplicationClient> visitors = new ConcurrentHashMap<>();
 
     /**
-     * Founds the ledger, or resumes that of the directory. Starts nothing.
+     * A town with {@link Cast#BENEFITS_ONLY}. Starts nothing.
      *
      * @param processes whether each node but the foundation's gets a process of its own
      */
     public MadeUpTown(Path directory, boolean processes) throws IOException {
+        this(directory, Cast.BENEFITS_ONLY, processes ? Set.of(TOWN, NEIGHBOUR, AUDITOR) : Set.of());
+    }
+
+    /**
+     * Founds the ledger, or resumes that of the directory. Starts nothing.
+     *
+     * @param inProcesses the organisations whose nodes get a process of their own; never the foundation
+     */
+    public MadeUpTown(Path directory, Cast cast, Set<String> inProcesses) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath());
-        this.processes = processes;
+        this.cast = cast;
+        this.inProcesses = Set.copyOf(inProcesses);
         this.lock =
                 FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
@@ -106,7 +104,8 @@ public final class MadeUpTown implements AutoCloseable {
                 throw new IOException("another program runs the town in " + directory + "; end that first");
             }
             this.clock = new SharedClock(this.directory);
-            this.cluster = Founding.cluster(this.directory, clock.instant());
+            this.founding = Founding.in(this.directory, cast, clock.instant());
+            this.cluster = founding.cluster();
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -115,7 +114,11 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** A town in this JVM that serves. */
     public static MadeUpTown start(Path directory) throws IOException {
-        MadeUpTown town = new MadeUpTown(directory, false);
+        return start(directory, Cast.BENEFITS_ONLY);
+    }
+
+    private static MadeUpTown start(Path directory, Cast cast) throws IOException {
+        MadeUpTown town = new MadeUpTown(directory, cast, Set.of());
         try {
             town.open(step -> {});
             return town;
@@ -125,10 +128,10 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** The same in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
-    public static MadeUpTown startTemporary() {
+    /** The same for any cast, in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
+    public static MadeUpTown startTemporary(Cast cast) {
         try {
-            MadeUpTown town = start(Files.createTempDirectory("town"));
+            MadeUpTown town = start(Files.createTempDirectory("town"), cast);
             Runtime.getRuntime().addShutdownHook(new Thread(town::closeAndDelete));
             return town;
         } catch (IOException e) {
@@ -147,20 +150,21 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Does what is still to do of the founding, starts all nodes, and returns when they serve. It names each step as it begins. */
     public void open(Consumer<String> progress) {
-        progress.accept("Writing the keys and settings of four organisations");
-        ORGANISATIONS.parallelStream().forEach(name -> Founding.install(cluster, name, home(name)));
+        progress.accept("Writing the keys and settings of each organisation");
+        cast.ids().parallelStream().forEach(name -> founding.install(name, home(name)));
         progress.accept("Starting their nodes");
-        ORGANISATIONS.parallelStream().forEach(this::start);
+        cast.ids().parallelStream().forEach(this::start);
         new Takeover(directory).depositKeys(home(TOWN));
         progress.accept("Waiting until they agree");
-        cluster.awaitRunning(ORGANISATIONS.indexOf(FOUNDATION));
-        progress.accept("Checking the governors' mandates for the town and its auditor");
-        for (String name : List.of(AUDITOR, TOWN)) {
-            Founding.giveMandate(cluster, ledger(), name, settings.get(name));
+        cluster.awaitRunning(cast.ids().indexOf(FOUNDATION));
+        progress.accept("Checking the governors' mandates");
+        founding.admitMembers(ledger());
+        for (String name : cast.withApplication().stream().sorted().toList()) { // the auditor's comes first
+            founding.giveMandate(ledger(), name, settings.get(name));
         }
         finishTakeover();
         progress.accept("Waiting for the pages");
-        List.of(TOWN, AUDITOR).forEach(this::awaitServing);
+        cast.withApplication().parallelStream().forEach(this::awaitServing);
         catchUp();
     }
 
@@ -197,7 +201,7 @@ public final class MadeUpTown implements AutoCloseable {
         }
         stop(TOWN);
         takeover.prepareSuccessor(
-                ledger(), cluster.identity(ORGANISATIONS.indexOf(TOWN)).nodeId());
+                ledger(), cluster.identity(cast.ids().indexOf(TOWN)).nodeId());
         start(TOWN);
         finishTakeover();
         awaitServing(TOWN);
@@ -213,19 +217,20 @@ public final class MadeUpTown implements AutoCloseable {
     /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */
     public void start(String organisation) {
         stop(organisation);
-        int index = ORGANISATIONS.indexOf(organisation);
+        int index = cast.ids().indexOf(organisation);
         try {
             NodeSettings node = MadeUpNode.settingsIn(home(organisation));
             settings.put(organisation, node);
             if (!node.text(Setting.GATEWAY_LISTEN).isEmpty()) {
                 gateways.put(organisation, URI.create("http://" + node.text(Setting.GATEWAY_LISTEN)));
             }
-            boolean isFoundation = organisation.equals(FOUNDATION);
-            makeMissingKeys(node, home(organisation));
-            if (processes && !isFoundation) {
+            boolean needsTypedClients =
+                    organisation.equals(FOUNDATION) && node.application().isEmpty();
+            makeMissingKeys(node, organisation);
+            if (inProcesses.contains(organisation)) {
                 cluster.spawn(index, MadeUpNode.command(home(organisation)));
             } else {
-                List<Contract<?>> typed = isFoundation ? new TownApplication().contracts() : List.of();
+                List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
                 cluster.start(index, unused -> MadeUpNode.builder(node, clock(), typed));
             }
         } catch (IOException e) {
@@ -234,40 +239,61 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     /** A node makes keys only before its first start, and must not do so at the same time as this JVM, which needs them too. */
-    private static void makeMissingKeys(NodeSettings node, Path home) {
+    private void makeMissingKeys(NodeSettings node, String organisation) {
         node.application().stream()
                 .flatMap(application -> application.signers().stream())
-                .filter(name -> !Files.exists(home.resolve(name + ".p12")))
+                .filter(name -> !name.equals("pin") || organisation.equals(TOWN))
+                .filter(name -> !Files.exists(home(organisation).resolve(name + ".p12")))
                 .forEach(name -> node.applicationValues().orElseThrow().signer(name));
     }
 
     /** Ends an organisation's node. One in a process of its own gets no warning. */
     public void stop(String organisation) {
-        cluster.kill(ORGANISATIONS.indexOf(organisation));
+        cluster.kill(cast.ids().indexOf(organisation));
         Optional.ofNullable(settings.remove(organisation)).ifPresent(NodeSettings::close);
     }
 
-    /** Blocks until the application of the town or of the auditor answers from its lists. */
+    /** Blocks until an organisation's application answers from its lists. */
     public void awaitServing(String organisation) {
-        clientAt(organisation, key("visitor")).call(new ListSchemes());
+        if (cast.member(organisation).subjects().contains(TownSubject.BENEFITS)) {
+            visitorAt(organisation).call(new ListSchemes());
+        } else {
+            heightAt(organisation);
+        }
+    }
+
+    private ApplicationClient visitorAt(String organisation) {
+        return visitors.computeIfAbsent(organisation, name -> clientAt(name, key("visitor")));
+    }
+
+    /** Who takes part. */
+    public Cast cast() {
+        return cast;
+    }
+
+    /** One of the organisations that run the application. */
+    public MadeUpOrganisation organisation(String id) {
+        return organisations.computeIfAbsent(id, name -> new MadeUpOrganisation(this, cast.member(name)));
     }
 
     /** The foundation's node, with typed clients for all contracts. */
     public Ledger ledger() {
-        return cluster.node(ORGANISATIONS.indexOf(FOUNDATION));
+        return cluster.node(cast.ids().indexOf(FOUNDATION));
     }
 
-    /** Returns when the nodes of foundation, town and auditor, as far as they run, have every block that one of them has now. */
+    /** Returns when the foundation's node and all running applications have every block that one of them has now. */
     public void catchUp() {
         List<LongSupplier> heights =
                 new ArrayList<>(List.of(() -> ledger().head().height()));
-        Stream.of(TOWN, AUDITOR).filter(settings::containsKey).forEach(name -> heights.add(() -> heightAt(name)));
+        cast.withApplication().stream()
+                .filter(settings::containsKey)
+                .forEach(name -> heights.add(() -> heightAt(name)));
         long highest = heights.stream().mapToLong(LongSupplier::getAsLong).max().orElseThrow();
         heights.forEach(height -> Patience.await("block " + highest, () -> height.getAsLong() >= highest));
     }
 
-    private long heightAt(String organisation) {
-        return clientAt(organisation, key("visitor")).call(new AboutTown()).height();
+    long heightAt(String organisation) {
+        return visitorAt(organisation).call(new AboutTown()).height();
     }
 
     /** Asks the foundation's node, once it has {@linkplain #catchUp caught up}. */
@@ -314,7 +340,7 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** The key of an organisation's governor. */
     public PrivateKey governorKey(String organisation) {
-        return cluster.governorKey(Founding.GOVERNORS.indexOf(organisation));
+        return founding.governorKey(organisation);
     }
 
     /** One of the town's keys {@code service}, {@code sign-in} and {@code pin}, as a thief of that key would have it. */
@@ -342,80 +368,29 @@ public final class MadeUpTown implements AutoCloseable {
         return clientAt(TOWN, key);
     }
 
-    /** A visitor of the application of the town or of the auditor. */
+    /** A visitor of an organisation's application. */
     public ApplicationClient clientAt(String organisation, Signer key) {
         return new ApplicationClient(gateways.get(organisation), ledger().chainId(), key, clock());
     }
 
     /** One of the {@link #OFFICERS}, signed in for at least an hour. */
     public ApplicationClient officer(int index) {
-        return staff(TOWN, OFFICERS.get(index));
+        return organisation(TOWN).staff(OFFICERS.get(index));
     }
 
     /** The auditor at the auditor's node, signed in for at least an hour. */
     public ApplicationClient auditor() {
-        return staff(AUDITOR, AUDITOR_NAME);
+        return organisation(AUDITOR).staff(AUDITOR_NAME);
     }
 
-    private ApplicationClient staff(String organisation, String name) {
-        synchronized (sessions) {
-            StaffSession session = sessions.get(name);
-            if (session == null || session.until().isBefore(now().plus(SIGN_IN_MARGIN))) {
-                ApplicationClient client = clientAt(organisation, key("staff " + name));
-                session = new StaffSession(
-                        client, MadeUpProvider.signIn(client, name).until());
-                sessions.put(name, session);
-            }
-            return session.client();
-        }
-    }
-
-    /**
-     * The first officer prepares an order, and the second approves it. Returns the operation's answer when the order is done.
-     *
-     * @throws IllegalStateException if a step fails
-     */
+    /** The first officer prepares an order, and the second approves it; see {@link MadeUpOrganisation#carryOut}. */
     public <R> R carryOut(Operation.Write<R> operation) {
-        R answer = officer(0).call(operation);
-        for (Draft draft : draftsIn(answer)) {
-            Summary order = officer(1).approve(officer(0).submit(draft));
-            if (order.state() != Standing.DONE || order.failed() > 0) {
-                throw new IllegalStateException("the order " + order.kind() + " has failed: " + failuresOf(order));
-            }
-        }
-        return answer;
-    }
-
-    private List<StepView> failuresOf(Summary order) {
-        ShowSteps failed = new ShowSteps(order.order(), 0, Optional.empty(), Optional.empty(), Optional.of(true));
-        return officer(1).call(failed).steps();
-    }
-
-    /** The drafts that an answer is or has as fields, as the pages find them. */
-    private static List<Draft> draftsIn(Object answer) {
-        if (answer instanceof Draft draft) {
-            return List.of(draft);
-        } else if (answer instanceof Optional<?> optional) {
-            return optional.map(MadeUpTown::draftsIn).orElse(List.of());
-        } else if (answer instanceof List<?> items) {
-            return items.stream().flatMap(item -> draftsIn(item).stream()).toList();
-        }
-        List<Draft> drafts = new ArrayList<>();
-        if (answer instanceof Record) {
-            for (RecordComponent field : answer.getClass().getRecordComponents()) {
-                try {
-                    drafts.addAll(draftsIn(field.getAccessor().invoke(answer)));
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalArgumentException("the answer must be a public record", e);
-                }
-            }
-        }
-        return drafts;
+        return MadeUpOrganisation.carryOut(officer(0), officer(1), operation);
     }
 
     @Override
     public void close() {
-        ORGANISATIONS.forEach(this::stop);
+        cast.ids().forEach(this::stop);
         cluster.close();
         try {
             lock.close();

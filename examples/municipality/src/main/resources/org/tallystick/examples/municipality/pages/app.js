@@ -11,6 +11,12 @@ startApplication({
     till: () => import('./till/role.js'),
     office: () => import('./roles/office.js'),
     audit: () => import('./audit/role.js'),
+    contracts: () => import('./roles/contracts.js'),
+    supplier: () => import('./suppliers/role.js'),
+    care: () => import('./care/office-role.js'),
+    carer: () => import('./care/carer-role.js'),
+    midwife: () => import('./care/midwife-role.js'),
+    mother: () => import('./care/mother-role.js'),
   },
   load: loadTown,
   footer: () => [

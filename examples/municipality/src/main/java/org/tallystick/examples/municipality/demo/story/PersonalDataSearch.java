@@ -67,8 +67,7 @@ final class PersonalDataSearch {
                 entry.value().ifPresent(value -> note("state", texts.count(value)));
             });
         }
-        MadeUpTown.ORGANISATIONS.forEach(
-                name -> note("metrics", texts.count(new NodeReader(town, name).get("/metrics"))));
+        town.cast().ids().forEach(name -> note("metrics", texts.count(new NodeReader(town, name).get("/metrics"))));
     }
 
     private void inReceipt(Receipt receipt) {

@@ -110,7 +110,7 @@ record YearEnd(Scene scene) {
     /** Whether each node has the same state after the last block. */
     boolean rootsEqual() {
         BlockRef head = scene.town().ledger().head();
-        return MadeUpTown.ORGANISATIONS.stream()
+        return scene.town().cast().ids().stream()
                 .map(name -> new NodeReader(scene.town(), name).get("/v1/blocks/" + head.height()))
                 .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }

@@ -49,6 +49,9 @@ export const town = {
   objections: '',
   regulation: '',
   publicUrl: '',
+  /** @type {('BENEFITS' | 'AGREEMENTS' | 'CARE')[]} */
+  subjects: ['BENEFITS'],
+  organisation: '',
   isOperator: true,
   isTrial: false,
 };

@@ -6,15 +6,30 @@ import { card, el, link, linkButton, row } from '../kit/kit.js';
 
 export const narrow = true;
 
+function benefitsEntries() {
+  const useCredit = linkButton('holder', t('welcome.useCredit'), { primary: true });
+  const buttons = row(useCredit, linkButton('till', t('welcome.openTill')));
+  return card(t('welcome.question'), buttons, el('p', link('office', t('welcome.office'))));
+}
+
+function agreementsEntries() {
+  const staff = linkButton('contracts', t('welcome.contracts'), { primary: true });
+  return card(t('welcome.agreements'), row(staff, linkButton('supplier', t('welcome.supplier'))));
+}
+
+function careEntries() {
+  const mother = linkButton('mother', t('welcome.mother'), { primary: true });
+  const buttons = row(mother, linkButton('carer', t('welcome.carer')), linkButton('midwife', t('welcome.midwife')));
+  return card(t('welcome.care'), buttons, el('p', link('care', t('welcome.careOffice'))));
+}
+
+const ENTRIES = { BENEFITS: benefitsEntries, AGREEMENTS: agreementsEntries, CARE: careEntries };
+
 function drawWelcome() {
   if (!town.isOperator) {
     return card(t('welcome.question'), row(linkButton('audit', t('welcome.audit'), { primary: true })));
   }
-  const useCredit = linkButton('holder', t('welcome.useCredit'), { primary: true });
-  return [
-    card(t('welcome.question'), row(useCredit, linkButton('till', t('welcome.openTill')))),
-    el('p', link('office', t('welcome.office'))),
-  ];
+  return town.subjects.map((subject) => ENTRIES[subject]());
 }
 
 /** @type {Record<string, Screen>} */

@@ -18,13 +18,13 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
  * What one organisation runs inside its own application: a validator with its keys, the genesis and a store, all in one
  * directory.
  */
-public final class Organisation {
+public final class FoundingMember {
     private final String name;
     private final Path directory;
     private final Identity identity;
 
     /** Opens the organisation's keys, or makes them at the first call. */
-    public Organisation(String name, Path directory, char[] passphrase) throws IOException {
+    public FoundingMember(String name, Path directory, char[] passphrase) throws IOException {
         this.name = name;
         this.directory = Files.createDirectories(directory);
         this.identity = Identity.openOrCreate(directory.resolve("keys.p12"), passphrase);

@@ -1,0 +1,52 @@
+package org.tallystick.examples.municipality;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.application.Application;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Values;
+
+/** What an organisation does with the application. The setting {@code application.subjects} lists these, in lower case. */
+public enum TownSubject {
+    /** Kindpakket, Stadjerspas and school costs. */
+    BENEFITS,
+    /** Agreements, statements of work and invoices. */
+    AGREEMENTS,
+    /** The care log. It needs {@link #AGREEMENTS}, under which care is billed. */
+    CARE;
+
+    static final Option OPTION =
+            new Option("subjects", "benefits", "Any of benefits, agreements and care, with commas between them");
+
+    /** The subjects that a node's settings name; an error says what is wrong with them. */
+    static Set<TownSubject> read(Values values) {
+        Set<TownSubject> subjects = values.read(OPTION.key(), TownSubject::parse);
+        if (!values.text(Application.AUDITS).isEmpty() && !subjects.equals(Set.of(BENEFITS))) {
+            throw values.wrong(OPTION.key(), "a node that audits another organisation takes only benefits");
+        }
+        return subjects;
+    }
+
+    private static Set<TownSubject> parse(String list) {
+        Set<TownSubject> subjects = EnumSet.noneOf(TownSubject.class);
+        for (String word : list.split("[,\\s]+", -1)) {
+            subjects.add(Stream.of(values())
+                    .filter(subject -> subject.word().equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "expected benefits, agreements or care, not \"" + word + "\"")));
+        }
+        if (subjects.contains(CARE) && !subjects.contains(AGREEMENTS)) {
+            throw new IllegalArgumentException("care is billed under an agreement, so add agreements");
+        }
+        return Collections.unmodifiableSet(subjects);
+    }
+
+    /** As the setting has it. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,2 @@
+/** The care log. */
+package org.tallystick.examples.municipality.care;

@@ -1,0 +1,155 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.lang.reflect.RecordComponent;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.demo.Cast.CastMember;
+
+/** One organisation of a {@link MadeUpTown}, with its staff at its own node. Safe for use by several threads; methods block. */
+public final class MadeUpOrganisation {
+    /** Staff sign in again when less than this is left. */
+    private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
+
+    private final MadeUpTown region;
+    private final CastMember member;
+    private final Map<String, StaffSession> sessions = new ConcurrentHashMap<>();
+
+    private final class StaffSession {
+        private final String name;
+        private final ApplicationClient client;
+        private Instant until = Instant.MIN; // guarded by this
+
+        StaffSession(String name) {
+            this.name = name;
+            this.client = client(region.key("staff " + name));
+        }
+
+        synchronized ApplicationClient signedIn() {
+            if (until.isBefore(region.now().plus(SIGN_IN_MARGIN))) {
+                until = MadeUpProvider.signIn(client, name).until();
+            }
+            return client;
+        }
+    }
+
+    MadeUpOrganisation(MadeUpTown region, CastMember member) {
+        this.region = region;
+        this.member = member;
+    }
+
+    /** All organisations, with their clock and their keys. */
+    public MadeUpTown region() {
+        return region;
+    }
+
+    /** Its name on the ledger. */
+    public String id() {
+        return member.id();
+    }
+
+    /** Its name for people, its subjects and its staff. */
+    public CastMember member() {
+        return member;
+    }
+
+    /** Its gateway, without a path. The pages are under {@code /app/}. */
+    public URI uri() {
+        return region.uri(id());
+    }
+
+    /** A visitor of its application, such as an outside supplier. */
+    public ApplicationClient client(Signer key) {
+        return region.clientAt(id(), key);
+    }
+
+    /** A member of its staff, signed in for at least an hour. */
+    public ApplicationClient staff(String name) {
+        return sessions.computeIfAbsent(name, StaffSession::new).signedIn();
+    }
+
+    /** The same for one of those with a role, counted from 0. */
+    public ApplicationClient staff(String role, int index) {
+        return staff(member.namesOf(role).get(index));
+    }
+
+    /** One of its two budget holders. */
+    public ApplicationClient budgetHolder(int index) {
+        return staff(Organisation.BUDGET_HOLDER, index);
+    }
+
+    /** Its manager. */
+    public ApplicationClient manager() {
+        return staff(Organisation.MANAGER, 0);
+    }
+
+    /** Its team lead. */
+    public ApplicationClient teamLead() {
+        return staff(Organisation.TEAM_LEAD, 0);
+    }
+
+    /** Returns when its node has every block that the node of another organisation has now. */
+    public void catchUpWith(MadeUpOrganisation other) {
+        long height = region.heightAt(other.id());
+        Patience.await("block " + height + " at " + id(), () -> region.heightAt(id()) >= height);
+    }
+
+    /**
+     * The first budget holder prepares an order, and the second approves it. Returns the operation's answer when the order is done.
+     *
+     * @throws IllegalStateException if a step fails
+     */
+    public <R> R carryOut(Operation.Write<R> operation) {
+        return carryOut(budgetHolder(0), budgetHolder(1), operation);
+    }
+
+    static <R> R carryOut(ApplicationClient preparer, ApplicationClient approver, Operation.Write<R> operation) {
+        R answer = preparer.call(operation);
+        for (Draft draft : draftsIn(answer)) {
+            Summary order = approver.approve(preparer.submit(draft));
+            if (order.state() != Standing.DONE || order.failed() > 0) {
+                ShowSteps failed =
+                        new ShowSteps(order.order(), 0, Optional.empty(), Optional.empty(), Optional.of(true));
+                throw new IllegalStateException("the order " + order.kind() + " has failed: "
+                        + approver.call(failed).steps());
+            }
+        }
+        return answer;
+    }
+
+    /** The drafts that an answer is or has as fields, as the pages find them. */
+    private static List<Draft> draftsIn(Object answer) {
+        if (answer instanceof Draft draft) {
+            return List.of(draft);
+        } else if (answer instanceof Optional<?> optional) {
+            return optional.map(MadeUpOrganisation::draftsIn).orElse(List.of());
+        } else if (answer instanceof List<?> items) {
+            return items.stream().flatMap(item -> draftsIn(item).stream()).toList();
+        }
+        List<Draft> drafts = new ArrayList<>();
+        if (answer instanceof Record) {
+            for (RecordComponent field : answer.getClass().getRecordComponents()) {
+                try {
+                    drafts.addAll(draftsIn(field.getAccessor().invoke(answer)));
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalArgumentException("the answer must be a public record", e);
+                }
+            }
+        }
+        return drafts;
+    }
+}

@@ -1,0 +1,2 @@
+/** What is agreed, done, billed and paid, and what waits. */
+package org.tallystick.examples.municipality.overview;

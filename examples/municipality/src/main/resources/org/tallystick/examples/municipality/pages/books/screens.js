@@ -1,0 +1,5 @@
+// The screens that this folder adds to a role.
+/** @import { Screen } from '../kit/router.js' */
+
+/** @type {Record<string, Screen>} */
+export const contracts = {};
