@@ -4,13 +4,13 @@ import static org.tallystick.examples.municipality.TownSubject.AGREEMENTS;
 import static org.tallystick.examples.municipality.TownSubject.BENEFITS;
 import static org.tallystick.examples.municipality.TownSubject.CARE;
 
-import org.tallystick.examples.municipality.care.CarePart;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownSubject;
+import org.tallystick.examples.municipality.care.CarePart;
 
 /**
  * The made-up organisations of one ledger, each with a node. The first four validate and govern; the others are only members. Each
@@ -39,7 +39,8 @@ public record Cast(List<CastMember> members) {
             .withCare("Pien Zwart", "Karin Bos", "Khadija Idrissi", "Vera Mulder");
     private static final CastMember CARE_INSURER = CastMember.plain(
                     INSURER, "Zorgverzekeraar Eendracht", MadeUpTown.NEIGHBOUR)
-            .withAgreements("Eva Scholten", "Erik Timmer", "Maud Peeters", "Thijs Kramer").payingForCare();
+            .withAgreements("Eva Scholten", "Erik Timmer", "Maud Peeters", "Thijs Kramer")
+            .payingForCare();
 
     /** The town with its benefits, and its auditor. The other two run plain nodes. */
     public static final Cast BENEFITS_ONLY = new Cast(List.of(TOWN_WITH_BENEFITS, NEIGHBOUR, FOUNDATION, AUDITOR));
