@@ -7,7 +7,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +21,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.access.AccessContract.GrantToGuest;
-import org.tallystick.contract.access.AccessContract.Holder;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
-import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.bench.BenchKit;
@@ -74,29 +66,14 @@ public final class BenchTown {
                 .callOffWithin(TownMandate.CALL_OFF_HOURS)
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .calls());
-        appoint(BenchKit.TOWN, Town.OFFICER, preparer, approver);
+        ledger.appoint(BenchKit.TOWN, Town.OFFICER, preparer, approver);
         town = new Town(kit, SETTINGS, Optional.of(bench.signer(account("pin key"))));
         TownApplication.installParts(town, service);
     }
 
-    private void appoint(String scope, String role, AccountId... persons) {
-        List<Call<?>> calls =
-                new ArrayList<>(List.of(guest(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, scope)));
-        for (AccountId person : persons) {
-            calls.add(guest(role, person, scope));
-            calls.add(new Enrol(scope, person, person.hash()));
-            calls.add(new AppointDevice(scope, person));
-        }
-        ledger.decide(calls);
-    }
-
-    private static GrantToGuest guest(String role, AccountId account, String scope) {
-        return new GrantToGuest(new Holder(role, account, scope), AccessContract.Terms.UNLIMITED);
-    }
-
     private BenchService auditorsService() {
         if (auditorsService == null) {
-            appoint(MadeUpTown.AUDITOR, Town.AUDITOR, account("auditor"));
+            ledger.appoint(MadeUpTown.AUDITOR, Town.AUDITOR, account("auditor"));
             BenchKit own = kit.auditedBy(MadeUpTown.AUDITOR);
             auditorsService = new BenchService(own);
             TownApplication.installParts(new Town(own, SETTINGS, Optional.empty()), auditorsService);

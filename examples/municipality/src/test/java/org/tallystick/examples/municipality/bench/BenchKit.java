@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.application.Dossiers;
@@ -83,11 +84,18 @@ public final class BenchKit implements Kit {
         return URI.create("http://127.0.0.1");
     }
 
-    /** It has only the chain's id and the codecs. */
+    /** It has only the chain's id, its head and the codecs. */
     @Override
     public Ledger ledger() {
         LedgerState state = only(LedgerState.class, Map.of("codec", given -> BenchLedger.codecOf((Class<?>) given[0])));
-        return only(Ledger.class, Map.of("chainId", none -> ContractBench.CHAIN, "state", none -> state));
+        return only(
+                Ledger.class,
+                Map.of("chainId", none -> ContractBench.CHAIN, "state", none -> state, "head", none -> head()));
+    }
+
+    private BlockRef head() {
+        long height = chain.bench().nextHeight() - 1;
+        return new BlockRef(height, ContractBench.hashOf(height), Hash.ZERO, now());
     }
 
     private static <T> T only(Class<T> type, Map<String, Function<Object[], Object>> methods) {

@@ -19,9 +19,15 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
@@ -94,7 +100,8 @@ public final class BenchLedger implements BenchTables.Origin {
         }
     }
 
-    boolean isAway(String organisation) {
+    /** Whether they do not. */
+    public boolean isAway(String organisation) {
         return away.contains(organisation);
     }
 
@@ -123,6 +130,27 @@ public final class BenchLedger implements BenchTables.Origin {
             bench.decide(calls.toArray(Call<?>[]::new));
             return null;
         });
+    }
+
+    /** Gives persons a role in a scope, each with a key that is enrolled and confirmed. */
+    public void appoint(String scope, String role, AccountId... persons) {
+        List<Call<?>> calls =
+                new ArrayList<>(List.of(guest(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, scope)));
+        for (AccountId person : persons) {
+            calls.add(guest(role, person, scope));
+            calls.add(new Enrol(scope, person, person.hash()));
+            calls.add(new AppointDevice(scope, person));
+        }
+        decide(calls);
+    }
+
+    private static GrantToGuest guest(String role, AccountId account, String scope) {
+        return new GrantToGuest(new Holder(role, account, scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    /** Makes a call as an office, in an order of two made-up persons. */
+    public <R> R order(ApprovalsContract.Office office, Call<R> call) {
+        return logged(office.account(), () -> bench.order(office, call));
     }
 
     private <R> R logged(AccountId sender, Attempt<R> transaction) {

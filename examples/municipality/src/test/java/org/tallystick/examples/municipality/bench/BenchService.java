@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.api.RevertedException;
@@ -31,6 +32,7 @@ import org.tallystick.node.NodeApplication.Setup;
 /** Collects what an application defines, and serves it on the test's thread. A revert reaches the caller as a refusal. */
 public final class BenchService implements Application.Definition {
     private final BenchKit kit;
+    private final BenchValues values;
     private final Map<Class<?>, Served> operations = new HashMap<>();
     private final Map<Class<?>, Kind<?>> kinds = new HashMap<>();
     private final Map<String, OrderKind> orderKinds = new HashMap<>();
@@ -40,7 +42,13 @@ public final class BenchService implements Application.Definition {
 
     /** Has no operations yet. */
     public BenchService(BenchKit kit) {
+        this(kit, Map.of());
+    }
+
+    /** The same with values for the application's options. */
+    public BenchService(BenchKit kit, Map<String, String> options) {
         this.kit = kit;
+        this.values = new BenchValues(options);
     }
 
     /** The answer to a caller's operation. An order that it drafts is signed at once. */
@@ -96,7 +104,8 @@ public final class BenchService implements Application.Definition {
         tasks.forEach(task -> task.accept(clerk()));
     }
 
-    private Clerk clerk() {
+    /** Acts as the service. */
+    public Clerk clerk() {
         return new BenchRequest(kit, kinds, kit.service());
     }
 
@@ -127,9 +136,10 @@ public final class BenchService implements Application.Definition {
         return kit;
     }
 
+    /** It has only the values. */
     @Override
     public Setup setup() {
-        throw new UnsupportedOperationException("settings need a node");
+        return new Setup(null, values, null, Optional.empty(), Optional.empty());
     }
 
     @Override
