@@ -1,0 +1,60 @@
+package org.tallystick.examples.municipality.books;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** What a financial system says of an invoice or a settlement. */
+sealed interface FinanceReport {
+    /** An id is also the name of a file. */
+    Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    /** Chosen by the financial system, and never used for another report. */
+    String id();
+
+    /** An invoice or a credit note is in the books. */
+    record Booked(String id, String reference) implements FinanceReport {}
+
+    /**
+     * Money has moved.
+     *
+     * @param cents positive if it came in, negative if it went out
+     * @param bankReference the bank's own for the entry; may be empty
+     */
+    record Paid(String id, String reference, long cents, LocalDate day, String bankReference)
+            implements FinanceReport {}
+
+    /** Anything else. */
+    record Garbled(String id) implements FinanceReport {}
+
+    /** Members that it does not know are passed over. */
+    static FinanceReport read(String id, JsonNode json) {
+        String reference = LinkJson.text(json, "reference");
+        if (!ID.matcher(id).matches() || !reference.matches("[ -~]{1,100}")) {
+            return new Garbled(id);
+        }
+        return switch (LinkJson.text(json, "kind")) {
+            case "booked" -> new Booked(id, reference);
+            case "paid" -> readPayment(id, reference, json);
+            default -> new Garbled(id);
+        };
+    }
+
+    private static FinanceReport readPayment(String id, String reference, JsonNode json) {
+        JsonNode cents = json.path("cents");
+        String day = LinkJson.text(json, "date");
+        String bankReference = LinkJson.text(json, "bankReference");
+        if (!cents.isIntegralNumber()
+                || !cents.canConvertToLong()
+                || !day.matches("2\\d{3}-.*")
+                || !bankReference.matches("[ -~]{0,35}")) {
+            return new Garbled(id);
+        }
+        try {
+            return new Paid(id, reference, cents.longValue(), LocalDate.parse(day), bankReference);
+        } catch (DateTimeParseException e) {
+            return new Garbled(id);
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package org.tallystick.examples.municipality.books;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.model.Bytes;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A financial system behind a folder.
+ *
+ * <p>A parcel is written whole into a hidden folder, then gets a mark, and is then renamed into {@code outgoing}. So a parcel with a
+ * mark is either still hidden or was delivered, also if the receiver has taken it away since. The marks stand in the folder itself,
+ * and hold for a node that is restored or replaced.
+ */
+final class FolderLink implements FinanceLink {
+    private static final String JSON = ".json";
+    private static final int MAX_REPORT_BYTES = 16 << 10;
+    private static final int MAX_LISTED = 10_000;
+
+    /** A file that is no whole JSON may still be growing, for this long after its last change. */
+    private static final Duration WRITING_TIME = Duration.ofMinutes(1);
+
+    /** The moments of a delivery after which the disk differs. */
+    enum Moment {
+        HALF_WRITTEN,
+        WRITTEN,
+        MARKED,
+        PUBLISHED
+    }
+
+    private final Path outgoing;
+    private final Path incoming;
+    private final Path answered;
+    private final Path own;
+    private final InstantSource clock;
+    private final Consumer<Moment> observer;
+
+    /**
+     * @param clock the one by which files are dated
+     * @param observer lets a test crash at a moment
+     */
+    FolderLink(Path folder, InstantSource clock, Consumer<Moment> observer) {
+        this.outgoing = folder.resolve("outgoing");
+        this.incoming = folder.resolve("incoming");
+        this.answered = folder.resolve("answered");
+        this.own = folder.resolve(".tallystick");
+        this.clock = clock;
+        this.observer = observer;
+    }
+
+    @Override
+    public Optional<String> deliver(Parcel parcel) throws LinkFault {
+        requireMounted();
+        try (FileChannel lockFile = FileChannel.open(made(own).resolve("lock"), CREATE, WRITE, NOFOLLOW_LINKS);
+                FileLock lock = lockFile.tryLock()) {
+            if (lock == null) {
+                throw new LinkFault(Kind.FOLDER_IN_USE);
+            }
+            publish(parcel);
+            return Optional.empty();
+        } catch (OverlappingFileLockException e) {
+            throw new LinkFault(Kind.FOLDER_IN_USE);
+        } catch (IOException | UncheckedIOException e) {
+            throw new LinkFault(Kind.FOLDER_FAILS);
+        }
+    }
+
+    private void publish(Parcel parcel) throws IOException {
+        Path hidden = made(own.resolve("writing")).resolve(parcel.key());
+        Path mark = made(own.resolve("delivered")).resolve(parcel.key());
+        if (!exists(mark)) {
+            write(made(hidden).resolve("entry.json"), LinkJson.writeIndented(parcel.entry()));
+            observer.accept(Moment.HALF_WRITTEN);
+            for (Map.Entry<String, Bytes> file : parcel.files().entrySet()) {
+                write(hidden.resolve(file.getKey()), file.getValue().toArray());
+            }
+            sync(hidden);
+            sync(hidden.getParent());
+            observer.accept(Moment.WRITTEN);
+            write(mark, new byte[0]);
+            observer.accept(Moment.MARKED);
+        }
+        if (exists(hidden)) {
+            sync(mark.getParent());
+            Files.move(hidden, outgoing.resolve(parcel.key()), ATOMIC_MOVE);
+            observer.accept(Moment.PUBLISHED);
+        }
+        // This also fails if the folder was unmounted meanwhile, which would look like a parcel that is gone.
+        sync(hidden.getParent());
+        sync(outgoing);
+    }
+
+    @Override
+    public List<FinanceReport> reports() throws LinkFault {
+        requireMounted();
+        try (Stream<Path> listed = Files.list(incoming)) {
+            List<FinanceReport> reports = new ArrayList<>();
+            for (Path file : listed.filter(FolderLink::isReport)
+                    .limit(MAX_LISTED)
+                    .sorted()
+                    .toList()) {
+                if (reports.size() < MAX_REPORTS) {
+                    read(file).ifPresent(reports::add);
+                }
+            }
+            return reports;
+        } catch (IOException | UncheckedIOException e) {
+            throw new LinkFault(Kind.FOLDER_FAILS);
+        }
+    }
+
+    /** A link could lead to the node's secrets, and a pipe would block. */
+    private static boolean isReport(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(JSON) && !name.startsWith(".") && Files.isRegularFile(file, NOFOLLOW_LINKS);
+    }
+
+    private Optional<FinanceReport> read(Path file) throws IOException {
+        String name = file.getFileName().toString();
+        String id = name.substring(0, name.length() - JSON.length());
+        try (InputStream content = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+            JsonNode json = LinkJson.read(content.readNBytes(MAX_REPORT_BYTES));
+            Duration age = Duration.between(Files.getLastModifiedTime(file).toInstant(), clock.instant());
+            boolean mayGrow = json.isMissingNode() && age.abs().compareTo(WRITING_TIME) < 0;
+            return mayGrow ? Optional.empty() : Optional.of(FinanceReport.read(id, json));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (AccessDeniedException e) {
+            return Optional.of(new FinanceReport.Garbled(id));
+        }
+    }
+
+    @Override
+    public void answer(List<Answer> answers) throws LinkFault {
+        requireMounted();
+        try {
+            Path hidden = made(own).resolve("answer");
+            for (Answer answer : answers) {
+                write(hidden, LinkJson.write(answer));
+                Files.move(hidden, made(answered).resolve(answer.id() + JSON), ATOMIC_MOVE);
+            }
+            sync(made(answered));
+            for (Answer answer : answers) {
+                Files.deleteIfExists(incoming.resolve(answer.id() + JSON));
+            }
+        } catch (IOException e) {
+            throw new LinkFault(Kind.FOLDER_FAILS);
+        }
+    }
+
+    /** The node never makes these two, so it never fills the empty directory under a share that is not mounted. */
+    private void requireMounted() throws LinkFault {
+        if (!Files.isDirectory(outgoing) || !Files.isDirectory(incoming)) {
+            throw new LinkFault(Kind.FOLDER_MISSING);
+        }
+    }
+
+    /** Unlike {@link Files#exists}, it does not take a disk that fails for a file that is absent. */
+    private static boolean exists(Path file) throws IOException {
+        try {
+            Files.getLastModifiedTime(file, NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private static Path made(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
+            Files.createDirectory(directory);
+            sync(directory.getParent());
+        }
+        return directory;
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        Files.deleteIfExists(file);
+        try (FileChannel channel = FileChannel.open(file, CREATE_NEW, WRITE)) {
+            ByteBuffer rest = ByteBuffer.wrap(content);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
+            }
+            channel.force(true);
+        }
+    }
+
+    private static void sync(Path directory) throws IOException {
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows opens no directory
+            try (FileChannel channel = FileChannel.open(directory, READ)) {
+                channel.force(true);
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.tallystick.examples.municipality.books;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Values;
+
+/** The settings that say where an organisation's financial system is. */
+public final class LinkSettings {
+    private static final String FOLDER = "books.folder";
+    private static final String URL = "books.url";
+    private static final String SECRET_FILE = "books.secret-file";
+    private static final String CERTIFICATE_FILE = "books.certificate-file";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** All are empty unless set. Without a folder or an address, entries wait on the ledger. */
+    public static final List<Option> OPTIONS = List.of(
+            new Option(FOLDER, "", "The folder of the financial system, with outgoing and incoming in it"),
+            new Option(URL, "", "The address of the financial system, instead of a folder"),
+            new Option(SECRET_FILE, "", "The file with the bearer token for that address"),
+            new Option(CERTIFICATE_FILE, "", "The PEM file with the only certificates to trust for that address"));
+
+    private LinkSettings() {}
+
+    /** Checks the settings, and touches neither folder nor network: the node starts while the financial system is away. */
+    static Optional<FinanceLink> read(Values values) {
+        if (values.text(URL).isEmpty()) {
+            return file(values, FOLDER).map(folder -> new FolderLink(folder, InstantSource.system(), moment -> {}));
+        }
+        if (file(values, FOLDER).isPresent()) {
+            throw values.wrong(FOLDER, "set a folder or an address, not both");
+        }
+        URI address = address(values);
+        boolean isLoopback = address.getHost().matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+        if (!isLoopback && !address.getScheme().equals("https")) {
+            throw values.wrong(URL, "an address on another machine must begin with https://");
+        }
+        if (!isLoopback && file(values, SECRET_FILE).isEmpty()) {
+            throw values.wrong(SECRET_FILE, "an address on another machine needs a secret");
+        }
+        Optional<SSLContext> trust = file(values, CERTIFICATE_FILE).map(file -> trustIn(file, values));
+        return Optional.of(new HttpLink(address, file(values, SECRET_FILE), trust, TIMEOUT));
+    }
+
+    private static Optional<Path> file(Values values, String key) {
+        return values.text(key).isEmpty() ? Optional.empty() : Optional.of(values.path(key));
+    }
+
+    private static URI address(Values values) {
+        String rule = "write https://HOST/PATH, without a user, a password or a query";
+        try {
+            URI address = new URI(values.text(URL).replaceFirst("/*$", "/"));
+            if (address.getHost() == null || !address.toString().matches("https?://[^@?#]+")) {
+                throw values.wrong(URL, rule);
+            }
+            return address;
+        } catch (URISyntaxException e) {
+            throw values.wrong(URL, rule);
+        }
+    }
+
+    private static SSLContext trustIn(Path file, Values values) {
+        try (InputStream content = Files.newInputStream(file)) {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(content)) {
+                trusted.setCertificateEntry("trusted-" + trusted.size(), one);
+            }
+            if (trusted.size() == 0) {
+                throw new CertificateException("the file is empty");
+            }
+            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            managers.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, managers.getTrustManagers(), null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw values.wrong(CERTIFICATE_FILE, "no certificate can be read from it");
+        }
+    }
+}

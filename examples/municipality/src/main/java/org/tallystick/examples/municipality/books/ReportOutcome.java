@@ -1,0 +1,36 @@
+package org.tallystick.examples.municipality.books;
+
+/** What became of a booking or payment that a financial system or a bank has reported. */
+public enum ReportOutcome {
+    /** It is on the ledger now. */
+    NOTED,
+    /** It is on the ledger now, and the rest of the amount stays open. */
+    PART_PAYMENT,
+    /** This very booking or payment was on the ledger before. */
+    DUPLICATE,
+    /** No invoice or settlement of this organisation has the reference. */
+    UNKNOWN_NUMBER,
+    /** It names several invoices, and is not the sum of what is open of them. */
+    AMBIGUOUS,
+    /** It is more than what is open, or no positive number of euro cents. */
+    WRONG_AMOUNT,
+    /** Money went out that should have come in, or the reverse. */
+    WRONG_DIRECTION,
+    /** The money went to another account than the one that was approved. It is not noted. */
+    WRONG_ACCOUNT,
+    /** Another payment has covered all of it. */
+    ALREADY_PAID,
+    /** The invoice is part of a netting, which alone is to be paid. */
+    NETTED,
+    /** The bank has reversed a transfer. Only an order undoes a payment. */
+    RETURNED,
+    /** An earlier report had this id and another content. */
+    ID_REUSED,
+    /** The report is not as specified. */
+    UNREADABLE;
+
+    /** Whether a person has to look into it. */
+    public boolean needsAttention() {
+        return this != NOTED && this != PART_PAYMENT && this != DUPLICATE;
+    }
+}

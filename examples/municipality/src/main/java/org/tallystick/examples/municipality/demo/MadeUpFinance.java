@@ -1,0 +1,151 @@
+package org.tallystick.examples.municipality.demo;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Booking;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The financial systems of all made-up organisations: an HTTP server on loopback, and folders. Safe for use by several threads. */
+public final class MadeUpFinance implements AutoCloseable {
+    static final JsonMapper JSON = JsonMapper.shared();
+
+    private static final int THREADS = 8;
+    private static final int MAX_REPORTS = 100;
+    private static final Duration SLOWNESS = Duration.ofSeconds(2);
+    private static final Duration FOLDER_PAUSE = Duration.ofMillis(250);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Map<String, MadeUpBookkeeper> bookkeepers = new ConcurrentHashMap<>();
+    private final HttpServer server;
+    private final ScheduledExecutorService threads;
+
+    /** Starts the server on a port; 0 takes a free one. */
+    public MadeUpFinance(int port) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
+        threads = Executors.newScheduledThreadPool(THREADS, task -> {
+            Thread thread = new Thread(task, "made-up-finance");
+            thread.setDaemon(true);
+            return thread;
+        });
+        server.setExecutor(threads);
+        server.createContext("/", handler());
+        threads.execute(server::start); // its thread is then a daemon too
+    }
+
+    /** The books of an organisation. */
+    public MadeUpBookkeeper of(String organisation) {
+        return bookkeepers.computeIfAbsent(organisation, name -> new MadeUpBookkeeper());
+    }
+
+    /** The value of {@code application.books.url} for an organisation. */
+    public URI addressOf(String organisation) {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/" + organisation + "/");
+    }
+
+    /** Makes a folder for {@code application.books.folder}, and serves an organisation through it from now on. */
+    public void watch(String organisation, Path folder) throws IOException {
+        MadeUpFolderClerk clerk = MadeUpFolderClerk.in(folder, of(organisation));
+        threads.scheduleWithFixedDelay(clerk::visit, 0, FOLDER_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Lets all books behave so. */
+    public void become(Mood mood) {
+        bookkeepers.values().forEach(books -> books.become(mood));
+    }
+
+    /** How many entries arrived a second time, in all books. */
+    public int receivedTwice() {
+        return bookkeepers.values().stream()
+                .mapToInt(MadeUpBookkeeper::receivedTwice)
+                .sum();
+    }
+
+    private HttpHandler handler() {
+        return exchange -> {
+            try (exchange) {
+                String[] path = exchange.getRequestURI().getPath().split("/", 3);
+                byte[] body = exchange.getRequestBody().readAllBytes();
+                serve(exchange, of(path[1]), exchange.getRequestMethod() + " " + path[2], body);
+            }
+        };
+    }
+
+    private static void serve(HttpExchange exchange, MadeUpBookkeeper books, String request, byte[] body)
+            throws IOException {
+        Mood mood = books.mood();
+        if (mood == Mood.SLOW) {
+            LockSupport.parkNanos(SLOWNESS.toNanos());
+        }
+        if (mood == Mood.AWAY) {
+            send(exchange, 503, Map.of());
+        } else if (request.startsWith("GET entries/")) {
+            String key = request.substring(request.indexOf('/') + 1);
+            send(exchange, books.has(key) ? 200 : 404, Map.of("key", key));
+        } else if (request.equals("POST entries")) {
+            Booking booking = bookingIn(JSON.readTree(body));
+            Optional<String> refusal = books.receive(booking);
+            if (mood != Mood.LOSES_ANSWERS) {
+                Map<String, String> answer = Map.of("key", booking.text("key"), "reason", refusal.orElse(""));
+                send(exchange, refusal.isEmpty() ? 201 : 422, answer);
+            }
+        } else if (request.equals("GET reports")) {
+            List<?> oldest = books.unanswered().stream().limit(MAX_REPORTS).toList();
+            send(exchange, 200, Map.of("reports", oldest));
+        } else if (request.equals("POST answers")) {
+            JSON.readTree(body).path("answers").forEach(answer -> noteAnswer(books, answer));
+            send(exchange, 200, Map.of());
+        } else {
+            send(exchange, 404, Map.of());
+        }
+    }
+
+    static void noteAnswer(MadeUpBookkeeper books, JsonNode answer) {
+        books.answered(answer.path("id").asString(), answer.path("result").asString());
+    }
+
+    private static Booking bookingIn(JsonNode posted) {
+        Map<String, byte[]> files = new HashMap<>();
+        posted.path("files")
+                .forEachEntry((name, content) -> files.put(name, Base64.getDecoder().decode(content.asString())));
+        return new Booking(posted.path("entry"), files);
+    }
+
+    /** On a connection that stays open, this server holds a small body back for 40 ms. */
+    private static void send(HttpExchange exchange, int status, Object answer) throws IOException {
+        byte[] body = JSON.writeValueAsBytes(answer);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.getResponseHeaders().set("Connection", "close");
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        server.stop(0);
+    }
+}

@@ -1,0 +1,41 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BackoffTest {
+    private static final LinkFault FAULT = new LinkFault(LinkFault.Kind.UNREACHABLE);
+
+    private Instant now = Instant.EPOCH;
+    private final Backoff backoff = new Backoff(() -> now);
+
+    @Test
+    void thePauseDoublesUpToFiveMinutes() {
+        List<Long> pauses = new ArrayList<>();
+        for (int i = 0; i < 70; i++) {
+            backoff.failed(FAULT);
+            assertThat(backoff.isDue()).isFalse();
+            Instant next = backoff.streak().orElseThrow().nextTry();
+            pauses.add(Duration.between(now, next).toSeconds());
+            now = next;
+            assertThat(backoff.isDue()).isTrue();
+        }
+        assertThat(pauses).startsWith(1L, 2L, 4L, 8L).endsWith(300L, 300L);
+        assertThat(backoff.streak().orElseThrow().since()).isEqualTo(Instant.EPOCH);
+    }
+
+    @Test
+    void aPersonOrAClockThatIsSetBackEndsThePause() {
+        backoff.failed(FAULT);
+        backoff.hurry();
+        assertThat(backoff.isDue()).isTrue();
+        backoff.failed(FAULT);
+        now = now.minusSeconds(3_600);
+        assertThat(backoff.isDue()).isTrue();
+    }
+}

@@ -1,0 +1,172 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.examples.municipality.books.SampleParcels.key;
+
+import java.io.InputStream;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import org.tallystick.examples.municipality.demo.MadeUpFinance;
+
+/** The courier against the made-up financial system, over a socket. The test stands in for the ledger. */
+class CourierTest implements Courier.Source, Courier.Logbook {
+    private final List<Long> setAside = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+    private Backoff backoff;
+    private MadeUpFinance finance;
+    private MadeUpBookkeeper books;
+    private FinanceLink link;
+    private Courier courier;
+    private long handled;
+    private long unreadable;
+
+    @Override
+    public long last() {
+        return 3;
+    }
+
+    @Override
+    public long handled() {
+        return handled;
+    }
+
+    @Override
+    public Parcel parcel(long number) {
+        if (number == unreadable) {
+            throw new IllegalStateException("its dossier is away");
+        }
+        return SampleParcels.numbered(number);
+    }
+
+    @Override
+    public void note(long number, boolean isSetAside) {
+        handled = number;
+        if (isSetAside) {
+            setAside.add(number);
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        finance = new MadeUpFinance(0);
+        books = finance.of("town");
+        link = new HttpLink(finance.addressOf("town"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        restart();
+    }
+
+    private void restart() {
+        backoff = new Backoff(() -> now);
+        courier = new Courier(this, link, backoff);
+    }
+
+    @AfterEach
+    void stop() {
+        finance.close();
+    }
+
+    private void turnLater() {
+        now = now.plus(Backoff.LONGEST);
+        courier.turn(this);
+    }
+
+    private void assertBooked(long... numbers) {
+        assertThat(books.bookings())
+                .map(booking -> booking.text("key"))
+                .containsExactlyElementsOf(
+                        Arrays.stream(numbers).mapToObj(SampleParcels::key).toList());
+        assertThat(books.receivedTwice()).isZero();
+    }
+
+    @Test
+    void entriesWaitWhileTheSystemIsAwayAndThenArriveInOrder() {
+        books.become(Mood.AWAY);
+        courier.turn(this);
+        assertThat(backoff.streak().orElseThrow().fault().status()).isEqualTo(503);
+        books.become(Mood.WELL);
+        courier.turn(this);
+        assertBooked();
+
+        turnLater();
+        assertBooked(1, 2, 3);
+        assertThat(handled).isEqualTo(3);
+        assertThat(backoff.streak()).isEmpty();
+    }
+
+    @Test
+    void anAnswerThatIsLostCausesNoSecondCopy() {
+        books.become(Mood.LOSES_ANSWERS);
+        for (long turn = 0; turn <= 3; turn++) {
+            turnLater();
+            assertThat(handled).isEqualTo(turn);
+        }
+        assertBooked(1, 2, 3);
+    }
+
+    @Test
+    void aCrashBetweenDeliveryAndNoteCausesNoSecondCopy() {
+        assertThatThrownBy(() -> courier.turn((number, isSetAside) -> {
+                    throw new IllegalStateException("crash");
+                }))
+                .hasMessage("crash");
+        restart();
+        courier.turn(this);
+        assertBooked(1, 2, 3);
+        assertThat(handled).isEqualTo(3);
+    }
+
+    @Test
+    void anEntryThatIsRefusedIsSetAsideAndCanBeOfferedAgain() throws LinkFault {
+        books.setClosed(2002, true);
+        turnLater();
+        turnLater();
+        assertBooked(1, 3);
+        assertThat(setAside).containsExactly(2L);
+        assertThat(courier.reasonFor(2)).isEqualTo("Het boekjaar is afgesloten");
+
+        assertThat(courier.offer(2)).isFalse();
+        books.setClosed(2002, false);
+        assertThat(courier.offer(2)).isTrue();
+        assertThat(courier.offer(2)).isTrue();
+        assertBooked(1, 3, 2);
+    }
+
+    @Test
+    void anEntryThatCannotBePutTogetherIsNamedAndNeverSkipped() {
+        unreadable = 2;
+        turnLater();
+        assertThat(handled).isEqualTo(1);
+        assertThat(backoff.streak().orElseThrow().fault().kind()).isEqualTo(Kind.NOT_READY);
+        unreadable = 0;
+        turnLater();
+        assertBooked(1, 2, 3);
+    }
+
+    @Test
+    void theMadeUpSystemCountsASecondCopy() throws Exception {
+        courier.turn(this);
+        byte[] body = LinkJson.write(Map.of("entry", parcel(1).entry()));
+        URLConnection connection = finance.addressOf("town").resolve("entries").toURL().openConnection();
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(body);
+        try (InputStream answer = connection.getInputStream()) {
+            assertThat(answer).asString(StandardCharsets.UTF_8).contains(key(1));
+        }
+        assertThat(finance.receivedTwice()).isEqualTo(1);
+        assertThat(books.bookings()).hasSize(3);
+    }
+}

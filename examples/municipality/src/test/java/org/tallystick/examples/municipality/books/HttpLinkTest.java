@@ -1,0 +1,166 @@
+package org.tallystick.examples.municipality.books;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.examples.municipality.books.SampleParcels.assertFault;
+import static org.tallystick.examples.municipality.books.SampleParcels.key;
+import static org.tallystick.examples.municipality.books.SampleParcels.numbered;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.examples.municipality.books.FinanceReport.Booked;
+import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.LinkFault.Kind;
+
+/** The link against receivers that misbehave, over a socket. */
+class HttpLinkTest {
+    private static final String SECRET = "a-secret-of-enough-length";
+    private static final String RECEIPT = "{\"key\":\"" + key(1) + "\"}";
+
+    @TempDir
+    Path directory;
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile HttpHandler script;
+    private HttpServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        Files.writeString(directory.resolve("secret"), SECRET + "\n");
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            requests.add(String.join(
+                    " ",
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI().getPath(),
+                    exchange.getRequestHeaders().getFirst("Authorization"),
+                    exchange.getRequestHeaders().getFirst("Idempotency-Key")));
+            script.handle(exchange);
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private HttpLink link(Duration timeout) {
+        URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/books/");
+        return new HttpLink(base, Optional.of(directory.resolve("secret")), Optional.empty(), timeout);
+    }
+
+    private Optional<String> deliver() throws LinkFault {
+        return link(Duration.ofMinutes(1)).deliver(numbered(1));
+    }
+
+    private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().set("Location", "/elsewhere");
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+        }
+    }
+
+    private void answerPosts(int status, String body) {
+        script = exchange -> answer(exchange, exchange.getRequestMethod().equals("GET") ? 404 : status, body);
+    }
+
+    @Test
+    void itAsksFirstAndSendsKeyAndSecret() throws Exception {
+        answerPosts(201, RECEIPT);
+        assertThat(deliver()).isEmpty();
+        assertThat(requests)
+                .containsExactly(
+                        "GET /books/entries/" + key(1) + " Bearer " + SECRET + " null",
+                        "POST /books/entries Bearer " + SECRET + " " + key(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "202,ERROR_STATUS",
+        "302,REDIRECTED",
+        "307,REDIRECTED",
+        "400,ERROR_STATUS",
+        "401,UNAUTHORISED",
+        "409,ERROR_STATUS",
+        "429,ERROR_STATUS",
+        "500,ERROR_STATUS"
+    })
+    void otherStatusesNeitherDeliverNorRefuse(int status, Kind kind) {
+        answerPosts(status, RECEIPT);
+        assertFault(kind, this::deliver);
+        assertThat(requests).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200,<html>Sign in</html>", "200,{\"key\":\"another\"}", "422,{}"})
+    void anAnswerWithoutTheKeyCountsForNothing(int status, String body) {
+        answerPosts(status, body);
+        assertFault(Kind.BAD_ANSWER, this::deliver);
+        script = exchange -> answer(exchange, 200, body);
+        assertFault(Kind.BAD_ANSWER, this::deliver);
+    }
+
+    @Test
+    void anAnswerWithoutEndIsCutOff() {
+        script = exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            while (true) {
+                exchange.getResponseBody().write(new byte[8_192]);
+            }
+        };
+        assertFault(Kind.BAD_ANSWER, this::deliver);
+    }
+
+    @Test
+    void anAnswerThatStallsBeforeOrAfterItsHeadersTimesOut() {
+        HttpLink impatient = link(Duration.ofMillis(150));
+        script = exchange -> {};
+        assertFault(Kind.TOO_SLOW, impatient::reports);
+        script = exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().flush();
+        };
+        assertFault(Kind.TOO_SLOW, impatient::reports);
+    }
+
+    @Test
+    void theSecretIsNeverQuoted() throws IOException, LinkFault {
+        answerPosts(422, RECEIPT.replace("}", ",\"reason\":\"you sent " + SECRET + "\"}"));
+        assertThat(deliver()).contains("");
+        Files.writeString(directory.resolve("secret"), SECRET + "\r\nInjected: header");
+        assertFault(Kind.NO_SECRET, this::deliver);
+        assertThatThrownBy(this::deliver).hasMessageNotContaining(SECRET);
+        Files.delete(directory.resolve("secret"));
+        assertFault(Kind.NO_SECRET, this::deliver);
+    }
+
+    @Test
+    void oneBadReportDoesNotHideTheOthers() throws LinkFault {
+        String listed = "{'reports':[7,{'id':'a'},{'id':'b','kind':'booked','reference':'F-1'}]}";
+        script = exchange -> answer(exchange, 200, listed.replace('\'', '"'));
+        HttpLink link = link(Duration.ofMinutes(1));
+        assertThat(link.reports()).containsExactly(new Garbled("a"), new Booked("b", "F-1"));
+        script = exchange -> answer(exchange, 200, "[]");
+        assertFault(Kind.BAD_ANSWER, link::reports);
+    }
+}
