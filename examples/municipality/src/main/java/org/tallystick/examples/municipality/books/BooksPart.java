@@ -8,7 +8,7 @@ import org.tallystick.node.NodeApplication.Option;
 /** The link to the financial system: deliveries, payments and netting. */
 public final class BooksPart {
     /** Its settings. */
-    public static final List<Option> OPTIONS = List.of();
+    public static final List<Option> OPTIONS = LinkSettings.OPTIONS;
 
     private BooksPart() {}
 

@@ -99,7 +99,10 @@ final class Courier {
             return source.parcel(number);
         } catch (RuntimeException e) {
             if (backoff.streak().isEmpty() && !Thread.currentThread().isInterrupted()) {
-                LOG.warn("entry {} cannot be put together: {}", number, e.getClass().getName());
+                LOG.warn(
+                        "entry {} cannot be put together: {}",
+                        number,
+                        e.getClass().getName());
             }
             throw new LinkFault(LinkFault.Kind.NOT_READY);
         }

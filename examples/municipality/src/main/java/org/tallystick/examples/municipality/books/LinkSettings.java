@@ -21,7 +21,7 @@ import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /** The settings that say where an organisation's financial system is. */
-public final class LinkSettings {
+final class LinkSettings {
     private static final String FOLDER = "books.folder";
     private static final String URL = "books.url";
     private static final String SECRET_FILE = "books.secret-file";
@@ -29,7 +29,7 @@ public final class LinkSettings {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** All are empty unless set. Without a folder or an address, entries wait on the ledger. */
-    public static final List<Option> OPTIONS = List.of(
+    static final List<Option> OPTIONS = List.of(
             new Option(FOLDER, "", "The folder of the financial system, with outgoing and incoming in it"),
             new Option(URL, "", "The address of the financial system, instead of a folder"),
             new Option(SECRET_FILE, "", "The file with the bearer token for that address"),

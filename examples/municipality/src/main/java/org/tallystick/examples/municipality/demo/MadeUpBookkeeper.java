@@ -88,7 +88,9 @@ public final class MadeUpBookkeeper {
             return Optional.of("Het boekjaar is afgesloten");
         }
         bookings.put(booking.text("key"), booking);
-        booking.entry().path("lines").forEach(line -> post(line.path("purpose").asString(), yearOf(line), centsOf(line)));
+        booking.entry()
+                .path("lines")
+                .forEach(line -> post(line.path("purpose").asString(), yearOf(line), centsOf(line)));
         if (booking.files().containsKey("invoice.xml")) {
             report(Map.of("kind", "booked", "reference", booking.text("reference")));
         }
@@ -130,7 +132,8 @@ public final class MadeUpBookkeeper {
     /** Sends any report, and books nothing. Returns its id, which is random unless it has one. */
     public synchronized String report(Map<String, Object> members) {
         Map<String, Object> report = new HashMap<>(members);
-        String id = (String) report.computeIfAbsent("id", name -> UUID.randomUUID().toString());
+        String id =
+                (String) report.computeIfAbsent("id", name -> UUID.randomUUID().toString());
         results.remove(id);
         unanswered.put(id, report);
         return id;

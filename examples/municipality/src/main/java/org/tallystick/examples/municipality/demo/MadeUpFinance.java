@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Booking;
 import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
 import tools.jackson.databind.JsonNode;
@@ -26,8 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The financial systems of all made-up organisations: an HTTP server on loopback, and folders. Safe for use by several threads. */
 public final class MadeUpFinance implements AutoCloseable {
-    static final JsonMapper JSON = JsonMapper.shared();
-
     private static final int THREADS = 8;
     private static final int MAX_REPORTS = 100;
     private static final Duration SLOWNESS = Duration.ofSeconds(2);
@@ -40,7 +40,7 @@ public final class MadeUpFinance implements AutoCloseable {
 
     /** Starts the server on a port; 0 takes a free one. */
     public MadeUpFinance(int port) throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
         threads = Executors.newScheduledThreadPool(THREADS, task -> {
             Thread thread = new Thread(task, "made-up-finance");
             thread.setDaemon(true);
@@ -65,6 +65,28 @@ public final class MadeUpFinance implements AutoCloseable {
     public void watch(String organisation, Path folder) throws IOException {
         MadeUpFolderClerk clerk = MadeUpFolderClerk.in(folder, of(organisation));
         threads.scheduleWithFixedDelay(clerk::visit, 0, FOLDER_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Writes the setting of each node with agreements. The foundation has a folder, and the others have an address. */
+    void connect(MadeUpTown region) {
+        try {
+            for (String name : region.cast().ids()) {
+                if (!region.cast().member(name).subjects().contains(TownSubject.AGREEMENTS)) {
+                    continue;
+                }
+                of(name);
+                Map<String, String> setting =
+                        Map.of("application.books.url", addressOf(name).toString());
+                if (name.equals(MadeUpTown.FOUNDATION)) {
+                    Path folder = region.directory().resolve("finance-of-" + name);
+                    watch(name, folder);
+                    setting = Map.of("application.books.folder", folder.toString());
+                }
+                MadeUpNode.set(region.home(name), setting);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot connect the made-up financial systems", e);
+        }
     }
 
     /** Lets all books behave so. */
@@ -101,7 +123,7 @@ public final class MadeUpFinance implements AutoCloseable {
             String key = request.substring(request.indexOf('/') + 1);
             send(exchange, books.has(key) ? 200 : 404, Map.of("key", key));
         } else if (request.equals("POST entries")) {
-            Booking booking = bookingIn(JSON.readTree(body));
+            Booking booking = bookingIn(JsonMapper.shared().readTree(body));
             Optional<String> refusal = books.receive(booking);
             if (mood != Mood.LOSES_ANSWERS) {
                 Map<String, String> answer = Map.of("key", booking.text("key"), "reason", refusal.orElse(""));
@@ -111,7 +133,7 @@ public final class MadeUpFinance implements AutoCloseable {
             List<?> oldest = books.unanswered().stream().limit(MAX_REPORTS).toList();
             send(exchange, 200, Map.of("reports", oldest));
         } else if (request.equals("POST answers")) {
-            JSON.readTree(body).path("answers").forEach(answer -> noteAnswer(books, answer));
+            JsonMapper.shared().readTree(body).path("answers").forEach(answer -> noteAnswer(books, answer));
             send(exchange, 200, Map.of());
         } else {
             send(exchange, 404, Map.of());
@@ -125,13 +147,14 @@ public final class MadeUpFinance implements AutoCloseable {
     private static Booking bookingIn(JsonNode posted) {
         Map<String, byte[]> files = new HashMap<>();
         posted.path("files")
-                .forEachEntry((name, content) -> files.put(name, Base64.getDecoder().decode(content.asString())));
+                .forEachEntry(
+                        (name, content) -> files.put(name, Base64.getDecoder().decode(content.asString())));
         return new Booking(posted.path("entry"), files);
     }
 
     /** On a connection that stays open, this server holds a small body back for 40 ms. */
     private static void send(HttpExchange exchange, int status, Object answer) throws IOException {
-        byte[] body = JSON.writeValueAsBytes(answer);
+        byte[] body = JsonMapper.shared().writeValueAsBytes(answer);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, body.length);

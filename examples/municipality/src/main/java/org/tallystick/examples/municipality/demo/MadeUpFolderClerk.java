@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Booking;
 import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The made-up financial system's side of a folder. It moves what it has read to {@code booked} or {@code refused}. For one thread. */
 final class MadeUpFolderClerk {
@@ -54,7 +55,7 @@ final class MadeUpFolderClerk {
             for (Path file : filesIn(parcel)) {
                 files.put(file.getFileName().toString(), Files.readAllBytes(file));
             }
-            Booking booking = new Booking(MadeUpFinance.JSON.readTree(files.remove("entry.json")), files);
+            Booking booking = new Booking(JsonMapper.shared().readTree(files.remove("entry.json")), files);
             Path kept = folder.resolve(books.receive(booking).isEmpty() ? "booked" : "refused")
                     .resolve(parcel.getFileName());
             Files.move(parcel, Files.exists(kept) ? Path.of(kept + "-" + UUID.randomUUID()) : kept);
@@ -63,7 +64,7 @@ final class MadeUpFolderClerk {
 
     private void takeAnswers() throws IOException {
         for (Path file : filesIn(folder.resolve("answered"))) {
-            MadeUpFinance.noteAnswer(books, MadeUpFinance.JSON.readTree(Files.readAllBytes(file)));
+            MadeUpFinance.noteAnswer(books, JsonMapper.shared().readTree(Files.readAllBytes(file)));
             Files.delete(file);
             written.remove(file.getFileName().toString());
         }
@@ -73,7 +74,8 @@ final class MadeUpFolderClerk {
         for (Map<String, Object> report : books.unanswered()) {
             String name = report.get("id") + ".json";
             if (!written.contains(name)) {
-                Path hidden = Files.write(folder.resolve("incoming/.next"), MadeUpFinance.JSON.writeValueAsBytes(report));
+                Path hidden = Files.write(
+                        folder.resolve("incoming/.next"), JsonMapper.shared().writeValueAsBytes(report));
                 Files.move(hidden, hidden.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
                 written.add(name);
             }

@@ -74,6 +74,7 @@ public final class MadeUpTown implements AutoCloseable {
     private final SharedClock clock;
     private final Founding founding;
     private final LocalCluster cluster;
+    private final MadeUpFinance finance;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
     private final Map<String, MadeUpOrganisation> organisations = new ConcurrentHashMap<>();
@@ -106,6 +107,7 @@ public final class MadeUpTown implements AutoCloseable {
             this.clock = new SharedClock(this.directory);
             this.founding = Founding.in(this.directory, cast, clock.instant());
             this.cluster = founding.cluster();
+            this.finance = new MadeUpFinance(0);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -152,6 +154,7 @@ public final class MadeUpTown implements AutoCloseable {
     public void open(Consumer<String> progress) {
         progress.accept("Writing the keys and settings of each organisation");
         cast.ids().parallelStream().forEach(name -> founding.install(name, home(name)));
+        finance.connect(this);
         progress.accept("Starting their nodes");
         cast.ids().parallelStream().forEach(this::start);
         new Takeover(directory).depositKeys(home(TOWN));
@@ -264,6 +267,11 @@ public final class MadeUpTown implements AutoCloseable {
 
     private ApplicationClient visitorAt(String organisation) {
         return visitors.computeIfAbsent(organisation, name -> clientAt(name, key("visitor")));
+    }
+
+    /** The financial systems of the organisations with agreements. They run in this JVM. */
+    public MadeUpFinance finance() {
+        return finance;
     }
 
     /** Who takes part. */
@@ -392,6 +400,7 @@ public final class MadeUpTown implements AutoCloseable {
     public void close() {
         cast.ids().forEach(this::stop);
         cluster.close();
+        finance.close();
         try {
             lock.close();
         } catch (IOException e) {

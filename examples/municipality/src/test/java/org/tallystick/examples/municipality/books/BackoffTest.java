@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BackoffTest {
-    private static final LinkFault FAULT = new LinkFault(LinkFault.Kind.UNREACHABLE);
+    private final LinkFault fault = new LinkFault(LinkFault.Kind.UNREACHABLE);
 
     private Instant now = Instant.EPOCH;
     private final Backoff backoff = new Backoff(() -> now);
@@ -18,7 +18,7 @@ class BackoffTest {
     void thePauseDoublesUpToFiveMinutes() {
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 70; i++) {
-            backoff.failed(FAULT);
+            backoff.failed(fault);
             assertThat(backoff.isDue()).isFalse();
             Instant next = backoff.streak().orElseThrow().nextTry();
             pauses.add(Duration.between(now, next).toSeconds());
@@ -31,10 +31,10 @@ class BackoffTest {
 
     @Test
     void aPersonOrAClockThatIsSetBackEndsThePause() {
-        backoff.failed(FAULT);
+        backoff.failed(fault);
         backoff.hurry();
         assertThat(backoff.isDue()).isTrue();
-        backoff.failed(FAULT);
+        backoff.failed(fault);
         now = now.minusSeconds(3_600);
         assertThat(backoff.isDue()).isTrue();
     }

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.examples.municipality.books.SampleParcels.key;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Map;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,7 +160,8 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     void theMadeUpSystemCountsASecondCopy() throws Exception {
         courier.turn(this);
         byte[] body = LinkJson.write(Map.of("entry", parcel(1).entry()));
-        URLConnection connection = finance.addressOf("town").resolve("entries").toURL().openConnection();
+        URLConnection connection =
+                finance.addressOf("town").resolve("entries").toURL().openConnection();
         connection.setDoOutput(true);
         connection.getOutputStream().write(body);
         try (InputStream answer = connection.getInputStream()) {

@@ -11,7 +11,8 @@ import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 
 class FinanceReportTest {
-    private static final String PAID = "{'kind':'paid','reference':'F-1','cents':1210,'date':'2027-03-05','bankReference':'B7'}";
+    private static final String PAID =
+            "{'kind':'paid','reference':'F-1','cents':1210,'date':'2027-03-05','bankReference':'B7'}";
 
     private static FinanceReport read(String id, String json) {
         return FinanceReport.read(id, LinkJson.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));

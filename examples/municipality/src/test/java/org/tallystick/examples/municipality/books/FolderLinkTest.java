@@ -117,7 +117,8 @@ class FolderLinkTest {
     void aShareThatGoesAwayHalfWayIsNoDelivery() {
         FolderLink link = link(moment -> {
             if (moment == Moment.MARKED) {
-                assertThat(folder.toFile().renameTo(root.resolve("away").toFile())).isTrue();
+                assertThat(folder.toFile().renameTo(root.resolve("away").toFile()))
+                        .isTrue();
             }
         });
         assertFault(Kind.FOLDER_FAILS, () -> link.deliver(numbered(1)));

@@ -97,7 +97,8 @@ class LinkSettingsTest implements Values {
                         .addExtension(Extension.subjectAlternativeName, false, hosts)
                         .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
         String text = Base64.getMimeEncoder().encodeToString(certificate.getEncoded());
-        Files.writeString(directory.resolve(file), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+        Files.writeString(
+                directory.resolve(file), "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
         return certificate;
     }
 

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.books;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,7 @@ final class SampleParcels {
     static void assertFault(LinkFault.Kind kind, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .hasNoCause()
-                .isInstanceOfSatisfying(LinkFault.class, fault -> assertThat(fault.kind()).isEqualTo(kind));
+                .isInstanceOfSatisfying(
+                        LinkFault.class, fault -> assertThat(fault.kind()).isEqualTo(kind));
     }
 }
