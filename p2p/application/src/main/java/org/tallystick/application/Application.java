@@ -62,6 +62,16 @@ public abstract class Application implements NodeApplication {
         /** Lets the staff with these roles see all orders and the journal. */
         void oversight(String... roles);
 
+        /**
+         * Defines a part that only the staff with some roles oversee. Other staff do not see the orders of those roles' offices,
+         * nor the journal's entries for the part's operations, nor before and after of its dossiers.
+         *
+         * @param part registers the kinds and operations; it defines no further department
+         */
+        default void department(List<String> roles, Runnable part) {
+            part.run();
+        }
+
         /** Keeps handlers that strangers cannot take for the callers that a rule accepts. It is asked only under load. */
         void keepRoomFor(Access callers);
 

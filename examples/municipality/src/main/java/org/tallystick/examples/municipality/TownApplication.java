@@ -86,6 +86,7 @@ public final class TownApplication extends Application {
      * @param organisation the name on the ledger of the organisation that runs this node
      * @param isOperator whether this is the town's node, and not the auditor's
      * @param isTrial whether its staff are made up
+     * @param region the organisations among which a visitor of a trial can change
      * @param height of its last block
      */
     public record TownFacts(
@@ -99,6 +100,7 @@ public final class TownApplication extends Application {
             String organisation,
             boolean isOperator,
             boolean isTrial,
+            List<TrialPlace> region,
             long height) {}
 
     /** For the service loader. */
@@ -117,7 +119,7 @@ public final class TownApplication extends Application {
     @Override
     protected List<Option> ownOptions() {
         return Stream.of(
-                        List.of(TownSubject.OPTION),
+                        List.of(TownSubject.OPTION, TrialPlace.OPTION),
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,
@@ -153,10 +155,11 @@ public final class TownApplication extends Application {
         StaffSignIn.fromSettings(setup.values()).install(application);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
         boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
+        List<TrialPlace> region = isTrial ? setup.values().read(TrialPlace.OPTION.key(), TrialPlace::parse) : List.of();
         application.read(
                 AboutTown.class,
                 Access.of(caller -> true),
-                (about, request) -> factsOf(kit, settings, subjects, isTrial));
+                (about, request) -> factsOf(kit, settings, subjects, isTrial, region));
     }
 
     private static void defineBenefits(Definition application, TownSettings settings, boolean isOperator) {
@@ -167,7 +170,7 @@ public final class TownApplication extends Application {
         application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
         // The pages draw every QR code themselves, since each holds a secret.
         QrOperations.install(application, Access.of(caller -> false), town.shops());
-        installParts(town, application);
+        application.department(List.of(Town.OFFICER, Town.AUDITOR), () -> installParts(town, application));
     }
 
     /** Registers the dossiers, orders and operations of the benefits. These need nothing of the node but the kit. */
@@ -181,10 +184,12 @@ public final class TownApplication extends Application {
     static void installParts(Organisation organisation, Set<TownSubject> subjects, Definition application) {
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             application.oversight(Organisation.BUDGET_HOLDER, Organisation.MANAGER);
-            AGREEMENT_PARTS.forEach(part -> part.accept(organisation, application));
+            application.department(
+                    Organisation.STAFF_ROLES,
+                    () -> AGREEMENT_PARTS.forEach(part -> part.accept(organisation, application)));
         }
         if (subjects.contains(TownSubject.CARE)) {
-            CarePart.install(organisation, application);
+            application.department(CarePart.STAFF_ROLES, () -> CarePart.install(organisation, application));
         }
     }
 
@@ -197,7 +202,8 @@ public final class TownApplication extends Application {
         return key;
     }
 
-    private static TownFacts factsOf(Kit kit, TownSettings settings, Set<TownSubject> subjects, boolean isTrial) {
+    private static TownFacts factsOf(
+            Kit kit, TownSettings settings, Set<TownSubject> subjects, boolean isTrial, List<TrialPlace> region) {
         return new TownFacts(
                 settings.name(),
                 settings.address(),
@@ -209,6 +215,7 @@ public final class TownApplication extends Application {
                 kit.organisation(),
                 kit.organisation().equals(kit.responsible()),
                 isTrial,
+                region,
                 kit.ledger().head().height());
     }
 }

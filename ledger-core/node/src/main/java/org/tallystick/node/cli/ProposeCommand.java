@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
             "  remove-governor NAME               a governor",
             "  thresholds DECIDE RECOVER          how many governors are needed",
             "  delay TIME                         of decisions, such as 0s, 90m or 48h",
-            "  mandate                            what this node's application needs",
+            "  mandate [PART]                     what this node's application needs",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -195,7 +195,8 @@ final class ProposeCommand implements Remote {
                 List.of(new Change.RemoveGovernor(node.governor(words.get(1)).account()));
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
-            case "mandate 0" -> mandate(node);
+            case "mandate 0" -> MandateParts.whole(mandate(node));
+            case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
             // Every change ends the epoch, even one that sets the parameters that are in force.
             case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
             default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");

@@ -24,12 +24,13 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
     private record TouchRow(long entry, TouchView touch, int total) {}
 
     /** Lists all orders in the organisation's scope, also those that were relayed past its service. */
-    OrderPage orders(ListOrders asked) {
+    OrderPage orders(ListOrders asked, Department hidden) {
         String table = lists.table("approvals_orders");
         String isOpen = "state in ('PREPARED', 'APPROVED') and expires_at_ms > ?";
         String lastTime = "(select b.preparer_at_ms from " + table + " b where b.id = ?)";
         Conditions where = new Conditions()
                 .and("office_scope = ?", kit.responsible())
+                .noneOf("office_role", hidden.roles())
                 .ifGiven(
                         asked.open().orElse(true) ? isOpen : "not (" + isOpen + ")",
                         asked.open().map(unused -> kit.now().toEpochMilli()))
@@ -61,11 +62,12 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
         return keys.size() > PAGE ? Optional.of(keys.get(PAGE - 1)) : Optional.empty();
     }
 
-    JournalPage journal(ListJournal asked) {
+    JournalPage journal(ListJournal asked, Department hidden) {
         String touched = "number in (select entry_number from " + lists.table("dossiers_touches")
                 + " where dossier = ? and entry_organisation = e.organisation)";
         Conditions where = new Conditions()
                 .and("organisation = ?", kit.responsible())
+                .noneOf("operation", hidden.operations())
                 .ifGiven("person = ?", asked.person())
                 .ifGiven(touched, asked.dossier())
                 .ifGiven("operation = ?", asked.operation())

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.application.Clerk;
@@ -46,6 +47,8 @@ final class Blueprint implements Application.Definition {
     private final List<Repeated> tasks = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<Access> regulars = new ArrayList<>();
+    private final Set<String> kinds = new TreeSet<>();
+    private final List<Department> departments = new ArrayList<>();
     private volatile boolean isSealed;
 
     Blueprint(RunningKit kit, NodeApplication.Setup setup) {
@@ -95,6 +98,26 @@ final class Blueprint implements Application.Definition {
     public void keep(Kind<?> kind) {
         requireOpen();
         kit.catalogue().add(kind);
+        kinds.add(kind.type().getSimpleName());
+    }
+
+    @Override
+    public void department(List<String> roles, Runnable part) {
+        requireOpen();
+        Set<String> earlierKinds = Set.copyOf(kinds);
+        Set<String> earlierOperations = Set.copyOf(operations.keySet());
+        part.run();
+        departments.add(new Department(
+                Set.copyOf(roles), without(kinds, earlierKinds), without(operations.keySet(), earlierOperations)));
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> some) {
+        return all.stream().filter(name -> !some.contains(name)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** What a member of staff does not oversee. May block. */
+    Department hiddenFrom(AccountId caller) {
+        return Department.foreignTo(departments, role -> kit.hasRole(caller, role));
     }
 
     @Override

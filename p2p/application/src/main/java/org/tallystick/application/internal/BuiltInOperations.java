@@ -20,7 +20,9 @@ import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.KitOperations.SubmitApproval;
 import org.tallystick.application.KitOperations.SubmitOrder;
 import org.tallystick.application.KitOperations.SubmitRejection;
+import org.tallystick.application.KitOperations.VersionChange;
 import org.tallystick.application.Operation;
+import org.tallystick.application.Orders;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
@@ -44,21 +46,22 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         // No write can be signed without this, so it has no limit that strangers could use up. It costs one query.
         blueprint.read(AboutKit.class, Access.of(caller -> true), this::about);
         blueprint.read(AccountNames.class, readers, (asked, request) -> names(asked));
-        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked));
-        blueprint.read(
-                OrderStanding.class,
-                readers,
-                (asked, request) -> orders.summary(asked.order()).orElseThrow(() -> Operation.refusal("NotFound")));
-        blueprint.read(ShowOrder.class, readers, (asked, request) -> views.show(asked));
-        blueprint.read(ShowSteps.class, readers, (asked, request) -> views.steps(asked));
-        blueprint.read(OrderCalls.class, readers, (asked, request) -> views.calls(asked));
-        blueprint.read(ListJournal.class, oversight, (asked, request) -> lists.journal(asked));
-        blueprint.read(
-                ShowChange.class,
-                oversight,
-                (asked, request) -> changes.of(
-                                new VersionId(new DossierId(kit.responsible(), asked.dossier()), asked.version()))
-                        .orElseThrow(() -> Operation.refusal("NotFound")));
+        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked, hiddenFrom(request)));
+        blueprint.read(OrderStanding.class, readers, (asked, request) -> overseen(asked.order(), request));
+        blueprint.read(ShowOrder.class, readers, (asked, request) -> {
+            overseen(asked.order(), request);
+            return views.show(asked);
+        });
+        blueprint.read(ShowSteps.class, readers, (asked, request) -> {
+            overseen(asked.order(), request);
+            return views.steps(asked);
+        });
+        blueprint.read(OrderCalls.class, readers, (asked, request) -> {
+            overseen(asked.order(), request);
+            return views.calls(asked);
+        });
+        blueprint.read(ListJournal.class, oversight, (asked, request) -> lists.journal(asked, hiddenFrom(request)));
+        blueprint.read(ShowChange.class, oversight, (asked, request) -> change(changes, asked, request));
 
         blueprint.act(SubmitOrder.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().id(kit.ledger().chainId(), request.caller());
@@ -78,6 +81,28 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
                         write.signed(),
                         write.signed().statement().order(),
                         new ApprovalsContract.Reject(write.signed())));
+    }
+
+    private Department hiddenFrom(Request request) {
+        return blueprint.hiddenFrom(request.caller());
+    }
+
+    /** An order of another department is refused as an unknown one is. */
+    private Orders.Summary overseen(Hash order, Request request) {
+        return kit.ordersOf(kit.responsible())
+                .summary(order)
+                .filter(summary ->
+                        !hiddenFrom(request).roles().contains(summary.office().role()))
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    private VersionChange change(VersionChanges changes, ShowChange asked, Request request) {
+        VersionChange change = changes.of(
+                        new VersionId(new DossierId(kit.responsible(), asked.dossier()), asked.version()))
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(
+                change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
+        return change;
     }
 
     private KitFacts about(AboutKit asked, Request request) {

@@ -1,8 +1,10 @@
 package org.tallystick.application.internal;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** The {@code where} clause of a query, with its arguments. For one thread. */
@@ -20,6 +22,15 @@ final class Conditions {
     /** The same if there is a value. */
     Conditions ifGiven(String condition, Optional<?> value) {
         value.ifPresent(given -> and(condition, given));
+        return this;
+    }
+
+    /** Adds that a column has none of some values. */
+    Conditions noneOf(String column, Set<String> values) {
+        if (!values.isEmpty()) {
+            sql.add(column + " not in (" + String.join(", ", Collections.nCopies(values.size(), "?")) + ")");
+            arguments.addAll(values);
+        }
         return this;
     }
 

@@ -139,6 +139,13 @@ public record Cast(List<CastMember> members) {
         return members.get(ids().indexOf(id));
     }
 
+    /** The members with agreements. */
+    public List<CastMember> parties() {
+        return members.stream()
+                .filter(member -> member.subjects().contains(AGREEMENTS))
+                .toList();
+    }
+
     /** The organisations that run the application. */
     List<String> withApplication() {
         return members.stream()

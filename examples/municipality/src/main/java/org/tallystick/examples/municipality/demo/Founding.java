@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.api.GenesisFile;
@@ -166,6 +168,23 @@ record Founding(Cast cast, LocalCluster cluster) {
                 "Postbus 1, 9999 ZZ Kerfstede",
                 "application.town.iban",
                 MadeUpTown.IBAN);
+    }
+
+    /** Lets the pages of each party link to those of all parties. Their ports must have been chosen. */
+    void linkPages(Function<String, Path> homes) {
+        List<CastMember> parties = cast.parties();
+        try {
+            StringJoiner region = new StringJoiner("; ");
+            for (CastMember party : parties) {
+                String gateway = MadeUpNode.read(homes.apply(party.id())).getProperty("gateway.listen");
+                region.add(party.name() + "=http://" + gateway);
+            }
+            for (CastMember party : parties) {
+                MadeUpNode.set(homes.apply(party.id()), Map.of("application.trial-region", region.toString()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the settings", e);
+        }
     }
 
     /** Has the governors admit the organisations that do not validate, unless they have. */

@@ -155,6 +155,9 @@ public final class MadeUpTown implements AutoCloseable {
         progress.accept("Writing the keys and settings of each organisation");
         cast.ids().parallelStream().forEach(name -> founding.install(name, home(name)));
         finance.connect(this);
+        if (cast.equals(Cast.ALL_SUBJECTS)) {
+            founding.linkPages(this::home);
+        }
         progress.accept("Starting their nodes");
         cast.ids().parallelStream().forEach(this::start);
         new Takeover(directory).depositKeys(home(TOWN));

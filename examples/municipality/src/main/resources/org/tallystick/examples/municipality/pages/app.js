@@ -1,6 +1,7 @@
 // The entry of the town's pages. The modules of a role are loaded when it is first opened.
 import { t } from './common/texts.js';
 import { loadTown, town } from './common/town.js';
+import { trialBar } from './common/trial.js';
 import { el, startApplication } from './kit/kit.js';
 
 startApplication({
@@ -19,6 +20,7 @@ startApplication({
     mother: () => import('./care/mother-role.js'),
   },
   load: loadTown,
+  banner: trialBar,
   footer: () => [
     town.help && el('p', t('frame.needHelp', { help: town.help })),
     town.isTrial && el('p', t('frame.trial')),

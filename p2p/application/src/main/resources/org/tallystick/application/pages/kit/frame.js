@@ -39,6 +39,7 @@ export function showPage(application, page, message) {
   fill(
     find(document, 'header'),
     skipLink(main),
+    application.banner?.(page.roleId),
     page.hasStorage && signInBar(),
     topBar(application, page.role),
     page.isOpen && navigation(page),

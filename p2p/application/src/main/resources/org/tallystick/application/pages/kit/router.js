@@ -39,6 +39,7 @@ import { SECOND } from './time.js';
  * @property {() => string} name
  * @property {Record<string, () => Promise<Role>>} roles by the first part of the address; the empty one is the default
  * @property {(isOpen: boolean) => Promise<void>} [load] runs before each screen, and learns whether the gate is open
+ * @property {(roleId: string) => Child} [banner] stands above the header's other lines
  * @property {() => Child} [footer]
  * @property {string} [logo] the address of a square picture
  * @property {string} [timeZone] Europe/Amsterdam by default

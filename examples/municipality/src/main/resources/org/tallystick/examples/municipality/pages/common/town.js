@@ -54,6 +54,8 @@ export const town = {
   organisation: '',
   isOperator: true,
   isTrial: false,
+  /** @type {{name: string, gateway: string}[]} */
+  region: [],
 };
 
 /**

@@ -1,10 +1,35 @@
-// The page of the made-up provider: the visitor picks a person.
+// The made-up provider: its page, on which the visitor picks a person, and links that do so.
 import { card, el, lines, note } from '../../../parts.js';
+import { Key } from '../../../tallystick.js';
+import { clientFor, read } from '../operations.js';
 import { spread } from '../widgets.js';
 import { SIGN_IN_PAGE } from './tab.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
+
+/**
+ * The persons of the made-up provider; none with any other.
+ * @returns {Promise<{name: string, groups: string[]}[]>}
+ */
+export async function listMadeUpPersons() {
+  const { address } = await read('BeginSignIn', { anew: false }, await clientFor(await Key.generate()));
+  const provider = new URL(address);
+  const request = new URLSearchParams(provider.searchParams.has('made-up') ? provider.hash.slice(1) : '');
+  const groups = request.getAll('groups');
+  return request.getAll('person').map((name, index) => ({ name, groups: groups[index].split(', ') }));
+}
+
+/**
+ * A link that signs in as a made-up person in one click, whether or not another is signed in.
+ * @param {string} who a name, or a group for its first member
+ * @param {string} back the fragment of the address to go to afterwards
+ * @param {string} [pages] the address of another node's pages, which ends with `/app/`
+ * @returns {string}
+ */
+export function madeUpSignInLink(who, back, pages) {
+  return `${pages ? new URL('kit/sign-in.html', pages) : SIGN_IN_PAGE}#${new URLSearchParams({ as: who, back })}`;
+}
 
 /**
  * @param {URLSearchParams} request has the state, and each person with their groups

@@ -4,8 +4,8 @@ import { language } from '../../../words.js';
 import { browserObstacle } from '../browser.js';
 import { ensure, explain } from '../errors.js';
 import { find, row } from '../widgets.js';
-import { madeUpPersons } from './made-up.js';
-import { finishSignIn, forgetSignIn, leaveForProvider, signOut } from './steps.js';
+import { listMadeUpPersons, madeUpPersons } from './made-up.js';
+import { finishSignIn, forgetSignIn, leaveForProvider, signInAsMadeUp, signOut } from './steps.js';
 import { SIGN_IN_PAGE, answerIn, backAddress, journey, updateJourney } from './tab.js';
 import { t } from './texts.js';
 
@@ -86,6 +86,22 @@ async function leave() {
   }
 }
 
+/**
+ * Any site can link here. With a real provider there is no such person, so the link signs nobody in or out.
+ * @param {URLSearchParams} link as `madeUpSignInLink` makes it
+ */
+async function changeMadeUpPerson(link) {
+  show(t('signIn'), el('p.soft', t('checking')));
+  updateJourney({ back: link.get('back') ?? '', isRenewal: false });
+  const who = link.get('as') ?? '';
+  const person = (await listMadeUpPersons()).find(({ name, groups }) => name === who || groups.includes(who));
+  if (person && (await currentSignIn())?.name !== person.name) {
+    await signOut();
+    await signInAsMadeUp(person.name);
+  }
+  location.replace(backAddress());
+}
+
 function showSignedOut() {
   show(t('signedOut'), nextSteps(t('signIn'), false));
 }
@@ -100,6 +116,8 @@ async function start() {
   const answer = answerIn(address);
   if (takeSignOutWish()) {
     await leave();
+  } else if (address.hash.startsWith('#as=')) {
+    await changeMadeUpPerson(new URLSearchParams(address.hash.slice(1)));
   } else if (answer) {
     await finish(answer);
   } else if (address.hash === '#renew' && sharedSignIn()) {

@@ -74,6 +74,16 @@ export async function finishSignIn(answer) {
   shareSignIn({ ...staff, account: key.account, roles, until, endsAt, madeUp, signOut, page: SIGN_IN_PAGE.href });
 }
 
+/**
+ * Signs in as a person of the made-up provider, without its page.
+ * @param {string} name
+ */
+export async function signInAsMadeUp(name) {
+  const { state } = await read('BeginSignIn', { anew: false }, await clientFor(await ownKey()));
+  updateJourney({ state });
+  await finishSignIn({ state, callback: { code: name } });
+}
+
 /** Signs out all tabs, and deletes the key. */
 export async function forgetSignIn() {
   await Key.forget(SIGN_IN_KEY);

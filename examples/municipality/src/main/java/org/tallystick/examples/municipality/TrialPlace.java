@@ -1,0 +1,29 @@
+package org.tallystick.examples.municipality;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.node.NodeApplication.Option;
+
+/**
+ * An organisation of a trial, to whose made-up staff the pages have a link.
+ *
+ * @param gateway its address, without a path
+ */
+public record TrialPlace(String name, String gateway) {
+    static final Option OPTION = new Option(
+            "trial-region", "", "With made-up staff: the organisations that the pages link to, as NAME=URL; NAME=URL");
+
+    static List<TrialPlace> parse(String setting) {
+        return setting.isEmpty()
+                ? List.of()
+                : Stream.of(setting.split(";")).map(TrialPlace::parseOne).toList();
+    }
+
+    private static TrialPlace parseOne(String text) {
+        String[] parts = text.strip().split("=", 2);
+        if (parts.length < 2 || !parts[1].matches("https?://\\S+")) {
+            throw new IllegalArgumentException("expected NAME=URL; NAME=URL, not \"" + text.strip() + "\"");
+        }
+        return new TrialPlace(parts[0], parts[1].replaceFirst("/+$", ""));
+    }
+}

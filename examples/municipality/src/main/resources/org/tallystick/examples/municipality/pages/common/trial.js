@@ -1,0 +1,70 @@
+// In a trial one visitor plays all staff of all organisations. This bar changes the person in one click.
+import { el } from '../kit/kit.js';
+import { staffSignIn } from '../kit/sign-in.js';
+import { listMadeUpPersons, madeUpSignInLink } from '../kit/sign-in/made-up.js';
+import { t } from './texts.js';
+import { town } from './town.js';
+
+/** @type {Record<string, string>} the pages of each role of staff */
+const PAGES = {
+  officer: 'office',
+  'budget-holder': 'contracts',
+  manager: 'contracts',
+  'team-lead': 'contracts',
+  'care-office': 'care',
+  carer: 'carer',
+  midwife: 'midwife',
+};
+
+const WIDE_SCREEN = '(min-width: 40rem)';
+
+/** @type {ReturnType<typeof listMadeUpPersons> | undefined} */
+let persons;
+
+/**
+ * The next person sees the same screen, if it is one of theirs.
+ * @param {string} pages
+ * @param {string} roleId
+ */
+function nextAddress(pages, roleId) {
+  return pages === roleId ? location.hash : `#/${pages}`;
+}
+
+/**
+ * @param {HTMLElement} line
+ * @param {string} roleId
+ */
+async function addColleagues(line, roleId) {
+  persons ??= listMadeUpPersons().catch(() => []);
+  const signedIn = await staffSignIn();
+  for (const { name, groups } of await persons) {
+    const [role] = groups;
+    const href = madeUpSignInLink(name, nextAddress(PAGES[role], roleId));
+    const isCurrent = name === signedIn?.name && 'true';
+    line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));
+  }
+}
+
+/** @param {string} roleId */
+function otherOrganisations(roleId) {
+  // Orders and their like belong to one organisation; only an agreement is the same at the other side.
+  const back = /^#\/contracts\/agreement\?/.test(location.hash) ? nextAddress('contracts', roleId) : '#/contracts';
+  return town.region
+    .filter(({ gateway }) => gateway !== location.origin)
+    .map(({ name, gateway }) => el('a', { href: madeUpSignInLink('budget-holder', back, `${gateway}/app/`) }, name));
+}
+
+/**
+ * @param {string} roleId
+ * @returns {HTMLElement | false} nothing outside a trial of several organisations, or on pages that are not for staff
+ */
+export function trialBar(roleId) {
+  if (town.region.length === 0 || !Object.values(PAGES).includes(roleId)) {
+    return false;
+  }
+  const colleagues = el('p', el('span', t('trial.here')));
+  addColleagues(colleagues, roleId);
+  const others = el('p', el('span', t('trial.elsewhere')), otherOrganisations(roleId));
+  const isOpen = matchMedia(WIDE_SCREEN).matches;
+  return el('details.trial', { open: isOpen }, el('summary', t('trial.title')), colleagues, others);
+}

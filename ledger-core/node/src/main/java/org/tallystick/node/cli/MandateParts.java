@@ -1,0 +1,30 @@
+package org.tallystick.node.cli;
+
+import java.util.List;
+import org.tallystick.contract.governance.Proposal;
+
+/** Cuts a mandate that is too long for one proposal into parts, which the governors decide in turn. */
+final class MandateParts {
+    private MandateParts() {}
+
+    /** The calls, if one proposal takes them all. */
+    static <T> List<T> whole(List<T> calls) {
+        if (countOf(calls) > 1) {
+            throw Exit.USAGE.because("this mandate needs " + countOf(calls)
+                    + " proposals: propose mandate 1, and the next number when the governors have decided that");
+        }
+        return calls;
+    }
+
+    /** The calls of one part, counted from 1. */
+    static <T> List<T> part(List<T> calls, int number) {
+        if (number < 1 || number > countOf(calls)) {
+            throw Exit.USAGE.because("this mandate has the parts 1 to " + countOf(calls));
+        }
+        return calls.subList((number - 1) * Proposal.MAX_CALLS, Math.min(calls.size(), number * Proposal.MAX_CALLS));
+    }
+
+    private static int countOf(List<?> calls) {
+        return (calls.size() + Proposal.MAX_CALLS - 1) / Proposal.MAX_CALLS;
+    }
+}
