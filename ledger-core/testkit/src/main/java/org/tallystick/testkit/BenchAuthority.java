@@ -77,8 +77,8 @@ final class BenchAuthority {
         List<Step> steps = List.of(Step.of(calls, contracts::codecOf));
         Hash hash = ApprovalsContract.hashOf(steps);
         AccountId relay = members.keeper();
-        AccountId preparer = bench.account("the bench's preparer");
-        AccountId approver = bench.account("the bench's approver");
+        AccountId preparer = bench.account("the bench's preparer in " + office.scope());
+        AccountId approver = bench.account("the bench's approver in " + office.scope());
         Instant end = bench.now().plus(ORDER_LIFETIME);
         long number = statements++;
         PrepareOrder prepared = new PrepareOrder(office, "bench", hash, 1, end, number, end, Optional.empty());
