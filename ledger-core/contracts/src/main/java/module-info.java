@@ -3,8 +3,12 @@
 module org.tallystick.contracts {
     requires transitive org.tallystick.core;
 
+    exports org.tallystick.contracts.agreement;
     exports org.tallystick.contracts.entitlement;
 
+    opens org.tallystick.contracts.agreement to
+            org.tallystick.core,
+            org.tallystick.testkit;
     opens org.tallystick.contracts.entitlement to
             org.tallystick.core,
             org.tallystick.testkit;

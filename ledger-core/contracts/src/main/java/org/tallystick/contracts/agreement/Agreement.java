@@ -1,0 +1,108 @@
+package org.tallystick.contracts.agreement;
+
+import org.tallystick.contract.StateMap;
+import org.tallystick.model.Hash;
+
+/**
+ * Agreements that bill themselves. Two parties sign terms, both sign each statement of work, and the contract makes the invoices.
+ * It has figures and commitments, and no words about people.
+ *
+ * <p>The records stand in {@link TermsRecords}, {@link WorkRecords}, {@link InvoiceRecords} and {@link CareRecords}. This class
+ * inherits them all: write {@code Agreement.ProposeTerms}, or import that statically.
+ *
+ * <p>A member's name is the scope of all its roles. The ledger needs the contracts {@code access} and {@code approvals}.
+ * Stateless, and safe for use by several threads.
+ */
+public final class Agreement extends CareRecords {
+    /** The role of the office that binds a member. It counts only in an order; its amount bounds a maximum or a budget. */
+    public static final String SIGNATORY = "signatory";
+
+    /** The role of a service's key. It relays, acknowledges and suspends, and can never create or redirect a debt. */
+    public static final String CLERK = "clerk";
+
+    /** A function of staff that prepares statements, and signs them up to its mandate in the terms. */
+    public static final String BUDGET_HOLDER = "budget-holder";
+
+    /** A second function with a mandate of its own. */
+    public static final String MANAGER = "manager";
+
+    /** A function of staff that only prepares and withdraws statements. */
+    public static final String TEAM_LEAD = "team-lead";
+
+    /** Version 1. */
+    public Agreement() {
+        super("agreement", 1);
+        labels("en", AgreementEnglish.LABELS);
+        labels("nl", AgreementDutch.LABELS);
+        AgreementTables tables = makeTables();
+        Signatories signatories = new Signatories(tables);
+        CareRules care = new CareRules();
+        BookRules books = new BookRules();
+        WorkBook works = new WorkBook(tables, care);
+        InvoiceRules invoices = new InvoiceRules(tables, works, books);
+        registerParties(new PartyRules(tables));
+        registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
+        registerWork(new WorkRules(tables, signatories, works, invoices, care), new SilenceRules(tables, works));
+        act(IssueInvoice.class, invoices::issue);
+        query(ErrandsOf.class, new Errands(tables)::due);
+        registerLookups(tables);
+    }
+
+    /** The order of the tables is part of the encoding. */
+    private AgreementTables makeTables() {
+        StateMap<Hash, WorkRow> works = table("works", Hash.class, WorkRow.class);
+        return new AgreementTables(
+                works,
+                index(works, "value.entry.agreement", "value.state", "value.entry.period", "value.entry.version"),
+                index(works, "value.host", "value.state", "value.due"),
+                lookup("parties", Party.class, PartyRow.class),
+                lookup("profiles", ProfileId.class, ProfileRow.class),
+                lookup("holders", Hash.class, Party.class),
+                lookup("budgets", BudgetYear.class, YearBudget.class),
+                lookup("agreements", Hash.class, AgreementRow.class),
+                lookup("versions", TermsId.class, TermsVersion.class),
+                lookup("places", Hash.class, AgreementTables.WorkPlace.class),
+                lookup("invoices", InvoiceId.class, InvoiceRow.class),
+                lookup("counters", Hash.class, Long.class));
+    }
+
+    private void registerParties(PartyRules parties) {
+        act(PublishParticulars.class, parties::publish);
+        act(SetYearBudget.class, parties::setBudget);
+        act(AdmitSupplier.class, parties::admit);
+        act(SuspendSupplier.class, parties::suspend);
+        act(ReinstateSupplier.class, parties::reinstate);
+        query(SupplierWithKey.class, parties::supplierWithKey);
+    }
+
+    private void registerTerms(TermsRules terms) {
+        act(ProposeTerms.class, terms::propose);
+        act(SignTerms.class, terms::asMember);
+        act(DeclineTerms.class, terms::asMember);
+        act(EndAgreement.class, terms::asMember);
+        act(RelaySupplier.class, terms::asOutsideSupplier);
+    }
+
+    private void registerWork(WorkRules work, SilenceRules silence) {
+        act(PrepareWork.class, work::prepare);
+        act(DecideWork.class, work::decide);
+        act(AcknowledgeWork.class, silence::acknowledge);
+        act(RejectLines.class, silence::rejectLines);
+        act(AnnounceSilence.class, silence::announce);
+        act(AcceptBySilence.class, silence::accept);
+    }
+
+    private void registerLookups(AgreementTables tables) {
+        query(PartyOf.class, (of, state) -> tables.parties().get(state, of.party()));
+        query(ProfileOf.class, (of, state) -> tables.profiles().get(state, new ProfileId(of.party(), of.version())));
+        query(YearBudgetOf.class, (of, state) -> tables.budgets().get(state, new BudgetYear(of.party(), of.year())));
+        query(AgreementOf.class, (of, state) -> tables.agreements().get(state, of.agreement()));
+        query(TermsOf.class, (of, state) -> tables.versions().get(state, new TermsId(of.agreement(), of.version())));
+        query(WorkOf.class, (of, state) -> tables.works().get(state, of.work()));
+        query(
+                WorkInPlaceOf.class,
+                (of, state) -> tables.place(state, of.entry()).map(place -> place.work()));
+        query(TimeStopped.class, (of, state) -> state.stoppedFor(of.now()));
+        query(InvoiceOf.class, (of, state) -> tables.invoices().get(state, of.invoice()));
+    }
+}

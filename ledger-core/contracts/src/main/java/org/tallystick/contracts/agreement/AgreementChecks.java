@@ -1,0 +1,43 @@
+package org.tallystick.contracts.agreement;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.StateReader;
+import org.tallystick.model.Amount;
+
+/** The checks that the rules of {@link Agreement} share. A check reverts the call when it fails. */
+final class AgreementChecks {
+    private AgreementChecks() {}
+
+    static void require(boolean holds, Reason otherwise) throws ContractRevert {
+        if (!holds) {
+            throw new ContractRevert(otherwise);
+        }
+    }
+
+    static void requireNone(Optional<Reason> fault) throws ContractRevert {
+        if (fault.isPresent()) {
+            throw new ContractRevert(fault.get());
+        }
+    }
+
+    static boolean isAtMost(Amount amount, Amount limit) {
+        return amount.compareTo(limit) <= 0;
+    }
+
+    /** A time on the running clock, which stands still while the contract is stopped. */
+    static Instant running(StateReader state, Instant now) {
+        return now.minus(state.stoppedFor(now));
+    }
+
+    static LocalDate earlier(LocalDate first, LocalDate second) {
+        return first.isBefore(second) ? first : second;
+    }
+
+    static LocalDate later(LocalDate first, LocalDate second) {
+        return first.isAfter(second) ? first : second;
+    }
+}

@@ -1,0 +1,135 @@
+package org.tallystick.contracts.agreement;
+
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.ItemKind;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** The ids and commitments of {@link Agreement}, and the keys of its counters. Each begins with a text of its own. */
+final class AgreementHashes {
+    private AgreementHashes() {}
+
+    static Hash of(Particulars particulars, Hash salt) {
+        return finish(begin("particulars")
+                .hash(salt)
+                .text(particulars.name())
+                .text(particulars.street())
+                .text(particulars.postcode())
+                .text(particulars.city())
+                .text(particulars.kind().name())
+                .text(particulars.number())
+                .text(particulars.vatNumber())
+                .text(particulars.iban()));
+    }
+
+    static Hash of(AgreementTerms terms) {
+        CanonicalWriter out = begin("terms")
+                .text(terms.client().name())
+                .text(terms.supplier().name())
+                .i64(terms.firstDay().toEpochDay())
+                .i64(terms.lastDay().toEpochDay())
+                .text(terms.cycle().name())
+                .i32(terms.rates().size());
+        terms.rates().forEach(rate -> out.text(rate.toString()));
+        out.i32(terms.milestones().size());
+        terms.milestones().forEach(milestone -> out.i64(milestone.units()));
+        return finish(out.i64(terms.maximum().units())
+                .text(terms.vat().category().name())
+                .text(terms.vat().percent().toString())
+                .text(terms.indexing().percent().toString())
+                .i32(terms.indexing().baseYear())
+                .i64(terms.clientMandates().budgetHolder().units())
+                .i64(terms.clientMandates().manager().units())
+                .i64(terms.supplierMandates().budgetHolder().units())
+                .i64(terms.supplierMandates().manager().units())
+                .i32(terms.silence().days())
+                .i64(terms.silence().maximum().units())
+                .i32(terms.noticeDays())
+                .i32(terms.paymentDays())
+                .i32(terms.cutOffDays())
+                .u8(terms.billAtOnce() ? 1 : 0)
+                .i32(terms.minCases())
+                .hash(terms.wording()));
+    }
+
+    static Hash of(WorkEntry entry) {
+        CanonicalWriter out = ofPeriod("work", entry)
+                .i32(entry.version())
+                .hash(entry.subject())
+                .i32(entry.items().size());
+        entry.items()
+                .forEach(item -> out.text(item.kind().name()).i32(item.index()).i64(item.hundredths()));
+        out.hash(entry.lines()).hash(entry.dossier()).u8(entry.isCredit() ? 1 : 0);
+        entry.credits().ifPresent(credited -> out.hash(credited));
+        out.i32(entry.cases().size());
+        entry.cases().forEach(billed -> out.hash(billed));
+        return finish(out);
+    }
+
+    /** What has one statement at a time: a subject in a period, a milestone, or the credit on a statement. */
+    static Hash placeOf(WorkEntry entry) {
+        if (entry.isCredit()) {
+            return finish(begin("credit").hash(entry.credits().orElseThrow()));
+        } else if (!entry.items().isEmpty() && entry.items().get(0).kind() == ItemKind.MILESTONE) {
+            return placeOfMilestone(entry.agreement(), entry.items().get(0).index());
+        }
+        return finish(ofPeriod("subject", entry).hash(entry.subject()));
+    }
+
+    static Hash placeOfMilestone(Hash agreement, int index) {
+        return finish(begin("milestone").hash(agreement).i32(index));
+    }
+
+    /** Under this key stands the member that has published an OIN or a KvK number; their lengths differ. */
+    static Hash holderOf(Particulars particulars) {
+        return finish(begin("number").text(particulars.number()));
+    }
+
+    /** Under this key stands the outside supplier of a host that has, or had, a key. */
+    static Hash holderOf(String host, AccountId key) {
+        return finish(begin("key").text(host).hash(key.hash()));
+    }
+
+    /** Counts the open proposals of one party to another. */
+    static Hash proposals(Party by, Party to) {
+        return finish(begin("proposals").text(by.name()).text(to.name()));
+    }
+
+    /** Counts the open statements of a supplier under an agreement. */
+    static Hash openWorks(WorkRow work) {
+        return finish(begin("open")
+                .hash(work.entry().agreement())
+                .text(work.supplier().name()));
+    }
+
+    /** Counts the cents of a period that silence has accepted, or will unless the client answers. */
+    static Hash silentCents(WorkEntry entry) {
+        return finish(ofPeriod("silence", entry));
+    }
+
+    /** Counts the invoices and credit notes of a supplier in a year. */
+    static Hash series(Party supplier, int year) {
+        return finish(begin("series").text(supplier.name()).i32(year));
+    }
+
+    static CanonicalWriter begin(String purpose) {
+        return new CanonicalWriter(256).text("tallystick/agreement/" + purpose);
+    }
+
+    static Hash finish(CanonicalWriter out) {
+        return Sha256.hash(out.toBytes());
+    }
+
+    private static CanonicalWriter ofPeriod(String purpose, WorkEntry entry) {
+        return begin(purpose)
+                .hash(entry.agreement())
+                .i32(entry.period().getYear())
+                .i32(entry.period().getMonthValue());
+    }
+}

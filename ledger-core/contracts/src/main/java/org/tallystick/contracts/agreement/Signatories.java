@@ -1,0 +1,113 @@
+package org.tallystick.contracts.agreement;
+
+import static org.tallystick.contracts.agreement.AgreementChecks.isAtMost;
+import static org.tallystick.contracts.agreement.AgreementChecks.require;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.access.AccessContract.RequireRole;
+import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
+import org.tallystick.contracts.agreement.TermsRecords.BothSides;
+import org.tallystick.contracts.agreement.TermsRecords.NotAParty;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.SigningLimits;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
+import org.tallystick.contracts.agreement.WorkRecords.BeyondMandate;
+import org.tallystick.contracts.agreement.WorkRecords.NotInFunction;
+import org.tallystick.contracts.agreement.WorkRecords.Signoff;
+import org.tallystick.contracts.agreement.WorkRecords.UnconfirmedDevice;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Who acts for a party: its office, its clerk, a person of its staff, or the key of an outside supplier. */
+record Signatories(AgreementTables tables) {
+    /** The functions that prepare and withdraw statements. */
+    static final List<String> PREPARERS = List.of(Agreement.TEAM_LEAD, Agreement.BUDGET_HOLDER, Agreement.MANAGER);
+
+    /** The functions that can have a mandate. */
+    static final List<String> DECIDERS = List.of(Agreement.BUDGET_HOLDER, Agreement.MANAGER);
+
+    /** Checks for an order of a member's office, whose role covers an amount. */
+    static void requireOffice(CallContext context, String member, Amount amount) throws ContractRevert {
+        context.requireRole(Agreement.SIGNATORY, member, amount);
+        context.requireApproval();
+    }
+
+    /** Checks for the clerk of the node that acts for a party. */
+    static void requireClerk(CallContext context, Party party) throws ContractRevert {
+        context.requireRole(Agreement.CLERK, party.host(), Amount.ZERO);
+    }
+
+    static boolean isClerk(CallContext context, Party party) {
+        return holds(context, context.sender(), Agreement.CLERK, party, Amount.ZERO);
+    }
+
+    static void requireClerkOrOffice(CallContext context, Party party) throws ContractRevert {
+        if (!isClerk(context, party)) {
+            requireOffice(context, party.host(), Amount.ZERO);
+        }
+    }
+
+    /** Checks for the present key of an outside supplier that is not suspended. */
+    Signoff outsideSupplier(CallContext context, Party party, AccountId key) throws ContractRevert {
+        PartyRow row = tables.party(context, party);
+        require(row.key().equals(Optional.of(key)), new NotAParty());
+        require(row.suspended().isEmpty(), new SupplierSuspended());
+        requireNoStaff(context, party, key);
+        return new Signoff(key, key.hash(), context.timestamp());
+    }
+
+    static void requireNoStaff(StateReader state, Party outside, AccountId key) throws ContractRevert {
+        require(state.query(new PersonOf(outside.host(), key)).isEmpty(), new BothSides());
+    }
+
+    /** Checks for an enrolled person who has one of some functions now. That is enough for what gains nothing. */
+    static Signoff person(CallContext context, Party member, AccountId key, List<String> functions)
+            throws ContractRevert {
+        boolean hasFunction = functions.stream().anyMatch(role -> holds(context, key, role, member, Amount.ZERO));
+        Optional<Hash> person = context.query(new PersonOf(member.host(), key));
+        require(hasFunction && person.isPresent(), new NotInFunction(member));
+        return new Signoff(key, person.orElseThrow(), context.timestamp());
+    }
+
+    /** The same on a confirmed device, so that a registrar cannot have made the person up. */
+    static Signoff confirmedPerson(CallContext context, Party member, AccountId key, List<String> functions)
+            throws ContractRevert {
+        Signoff person = person(context, member, key, functions);
+        require(context.query(new IsConfirmed(member.host(), key)), new UnconfirmedDevice());
+        return person;
+    }
+
+    /** Checks for a confirmed person with a function whose mandate, and whose role's own amount, cover a statement. */
+    static Signoff mandated(CallContext context, Party member, AccountId key, SigningLimits limits, Amount amount)
+            throws ContractRevert {
+        Signoff person = confirmedPerson(context, member, key, DECIDERS);
+        Amount highest = Amount.ZERO;
+        for (String role : DECIDERS) {
+            Amount limit = role.equals(Agreement.MANAGER) ? limits.manager() : limits.budgetHolder();
+            if (isAtMost(amount, limit)) {
+                if (holds(context, key, role, member, amount)) {
+                    return person;
+                }
+            } else if (isAtMost(highest, limit) && holds(context, key, role, member, limit)) {
+                highest = limit;
+            }
+        }
+        throw new ContractRevert(new BeyondMandate(highest));
+    }
+
+    private static boolean holds(CallContext context, AccountId key, String role, Party party, Amount amount) {
+        try {
+            context.query(new RequireRole(key, role, party.host(), amount, context.timestamp()));
+            return true;
+        } catch (ContractRevert missing) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.tallystick.contracts.agreement;
+
+import static org.tallystick.contracts.agreement.AgreementChecks.isAtMost;
+import static org.tallystick.contracts.agreement.AgreementChecks.require;
+import static org.tallystick.contracts.agreement.AgreementChecks.running;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.agreement.TermsRecords.Silence;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
+import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
+import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
+import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
+import org.tallystick.contracts.agreement.WorkRecords.BeyondSilence;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
+import org.tallystick.contracts.agreement.WorkRecords.Objection;
+import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** The calls of {@link Agreement} by which a client's node answers for the lines, and silence accepts what no person answers. */
+record SilenceRules(AgreementTables tables, WorkBook works) {
+    /** How long after the acknowledgement a keeper is asked to give notice. */
+    private static final Duration UNTIL_NOTICE = Duration.ofDays(1);
+
+    void acknowledge(AcknowledgeWork call, CallContext context) throws ContractRevert {
+        Instant now = context.timestamp();
+        for (Hash id : call.works()) {
+            WorkRow work = approvedForClerk(context, id);
+            WorkChange change = new WorkChange(work, WorkState.ACKNOWLEDGED).acknowledgedAt(now);
+            if (allows(tables.termsOf(context, work).silence(), work, 0)) {
+                change.dueAt(now.plus(UNTIL_NOTICE));
+            }
+            works.write(context, id, change);
+        }
+    }
+
+    void rejectLines(RejectLines call, CallContext context) throws ContractRevert {
+        DisputeGround ground = call.missing() ? DisputeGround.LINES_MISSING : DisputeGround.LINES_DIFFER;
+        for (Hash id : call.works()) {
+            WorkChange disputed = new WorkChange(approvedForClerk(context, id), WorkState.DISPUTED)
+                    .decided(Optional.empty(), context.timestamp())
+                    .objecting(new Objection(ground, Optional.empty()));
+            works.write(context, id, disputed);
+        }
+    }
+
+    private WorkRow approvedForClerk(CallContext context, Hash id) throws ContractRevert {
+        WorkRow work = tables.work(context, id);
+        Signatories.requireClerk(context, work.client());
+        works.requireState(context, work, work.state() == WorkState.APPROVED);
+        return work;
+    }
+
+    void announce(AnnounceSilence call, CallContext context) throws ContractRevert {
+        Instant now = context.timestamp();
+        for (Hash id : call.works()) {
+            WorkRow work = tables.work(context, id);
+            if (!Signatories.isClerk(context, work.client())) {
+                Signatories.requireClerk(context, work.supplier());
+            }
+            works.requireState(context, work, work.state() == WorkState.ACKNOWLEDGED);
+            require(!tables.isSuspended(context, work.supplier()), new SupplierSuspended());
+            Silence silence = tables.termsOf(context, work).silence();
+            long taken = tables.count(context, AgreementHashes.silentCents(work.entry()));
+            require(allows(silence, work, taken), new BeyondSilence());
+            Instant end = running(context, now).plus(Duration.ofDays(silence.days()));
+            works.write(
+                    context,
+                    id,
+                    new WorkChange(work, WorkState.NOTICED).noticedAt(now).dueAt(end));
+        }
+    }
+
+    void accept(AcceptBySilence call, CallContext context) throws ContractRevert {
+        Instant now = context.timestamp();
+        for (Hash id : call.works()) {
+            WorkRow work = tables.work(context, id);
+            works.requireState(context, work, work.state() == WorkState.NOTICED);
+            require(!tables.isSuspended(context, work.supplier()), new SupplierSuspended());
+            Instant end = work.due().orElseThrow().plus(context.stoppedFor(now));
+            require(!now.isBefore(end), new NotYetDue(end));
+            works.accept(context, id, work, Optional.empty());
+        }
+    }
+
+    /** Whether silence can accept a statement, when it has already taken some cents of that period. */
+    static boolean allows(Silence silence, WorkRow work, long taken) {
+        return silence.days() > 0
+                && !work.entry().isCredit()
+                && isAtMost(work.amount().plus(Amount.of(taken)), silence.maximum());
+    }
+}

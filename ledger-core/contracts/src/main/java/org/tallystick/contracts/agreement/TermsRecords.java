@@ -1,0 +1,476 @@
+package org.tallystick.contracts.agreement;
+
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.contract.Unit;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Decimal;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** The records of {@link Agreement} for parties, budgets and terms. All amounts are cents without VAT. */
+public abstract class TermsRecords extends RecordContract {
+    static final String CENTS = "EUR/100";
+
+    TermsRecords(String id, int version) {
+        super(id, version);
+    }
+
+    /** A member's name, which is the scope of its roles; or an outside supplier of a member, such as {@code delft/17}. */
+    public record Party(@MaxBytes(84) String name) {
+        /** Rejects all but a name of 1 to 64 bytes, which '/' and 1 to 19 digits may follow. */
+        public Party {
+            ParticularsForm.requireParty(name);
+        }
+
+        /** The outside supplier with a number, at least 0, that its client chooses. */
+        public static Party outside(String client, long number) {
+            return new Party(client + "/" + number);
+        }
+
+        /** Whether it has no node of its own. */
+        public boolean isOutside() {
+            return name.indexOf('/') >= 0;
+        }
+
+        /** The member whose node acts for it. */
+        public String host() {
+            return isOutside() ? name.substring(0, name.indexOf('/')) : name;
+        }
+    }
+
+    /** The Dutch register that numbers a party: an OIN has 20 digits, a number of the chamber of commerce 8. */
+    public enum NumberKind {
+        OIN,
+        KVK
+    }
+
+    /** What an invoice says of a party in the Netherlands. The VAT number may be empty; no number has spaces or small letters. */
+    public record Particulars(
+            @Published @MaxBytes(100) String name,
+            @Published @MaxBytes(100) String street,
+            @Published @MaxBytes(16) String postcode,
+            @Published @MaxBytes(60) String city,
+            NumberKind kind,
+            @MaxBytes(32) String number,
+            @MaxBytes(32) String vatNumber,
+            @MaxBytes(40) String iban) {
+        /** Why the contract refuses them. A host asks this too, before it commits to those of an outside supplier. */
+        public Optional<Reason> fault() {
+            return ParticularsForm.faultOf(this);
+        }
+
+        /** Their hash under a random salt. */
+        public Hash commitment(Hash salt) {
+            return AgreementHashes.of(this, salt);
+        }
+    }
+
+    /** The key of the table {@code profiles}; versions count from 1. */
+    public record ProfileId(Party party, int version) {}
+
+    /** One version of a party's particulars. An outside supplier has only the commitment, whose salt is zero for a member. */
+    public record ProfileRow(Optional<Particulars> particulars, Hash commitment, boolean hasVatNumber, Instant at) {}
+
+    /** A row of {@code parties}: its newest profile, and for an outside supplier its key and since when it is suspended. */
+    public record PartyRow(int version, Optional<AccountId> key, Optional<Instant> suspended) {}
+
+    /** The key of the table {@code budgets}. */
+    public record BudgetYear(Party party, int year) {}
+
+    /** What a client may spend on all work of a year, what approved statements hold, and what is accepted less credited. */
+    public record YearBudget(
+            @Unit(CENTS) Amount maximum,
+            @Unit(CENTS) Amount reserved,
+            @Unit(CENTS) Amount spent) {
+        /** What further statements can take. */
+        public Amount left() {
+            return maximum.minus(reserved).minus(spent);
+        }
+    }
+
+    /** The length of a period. A period is named by its first month. */
+    public enum Cycle {
+        MONTH,
+        QUARTER;
+
+        /** The period that has a day. */
+        public YearMonth periodOf(LocalDate day) {
+            int month = day.getMonthValue();
+            return YearMonth.of(day.getYear(), this == MONTH ? month : month - (month - 1) % 3);
+        }
+
+        /** The last day of the period that has a month. */
+        public LocalDate endOf(YearMonth month) {
+            return periodOf(month.atDay(1)).plusMonths(this == MONTH ? 0 : 2).atEndOfMonth();
+        }
+    }
+
+    /** The VAT categories of EN 16931 for domestic work, by their codes. All but {@code O} need the supplier's VAT number. */
+    public enum VatCategory {
+        /** The standard or reduced rate. */
+        S,
+        /** Zero rated. */
+        Z,
+        /** Exempt. The wording has the reason. */
+        E,
+        /** Reverse charge. The client needs a VAT number too. */
+        AE,
+        /** Outside the scope of VAT. The invoice shows no percentage and no VAT numbers. */
+        O
+    }
+
+    /** The percentage has at most two places. It is above 0 for {@code S}, and 0 for all others. */
+    public record Vat(VatCategory category, Decimal percent) {
+        /** The VAT on the total of an invoice, rounded half away from zero. */
+        public Amount on(Amount net) {
+            return net.times(percent.times(100).toLong(RoundingMode.HALF_UP), 10_000, RoundingMode.HALF_UP);
+        }
+    }
+
+    /** Rates rise by 0 to 25 percent on each 1 January after the base year. Milestones do not. */
+    public record Indexing(Decimal percent, int baseYear) {
+        /** Rates stay as they are. */
+        public static final Indexing NONE = new Indexing(Decimal.ZERO, 2000);
+    }
+
+    /** Up to which amount of one statement each function of a side signs; zero for no mandate. */
+    public record SigningLimits(
+            @Unit(CENTS) Amount budgetHolder, @Unit(CENTS) Amount manager) {}
+
+    /** The days from a notice until silence accepts, 0 for never; and the most that it accepts of all work of one period. */
+    public record Silence(int days, @Unit(CENTS) Amount maximum) {
+        /** Only a person accepts. */
+        public static final Silence NEVER = new Silence(0, Amount.ZERO);
+    }
+
+    /**
+     * What all parties sign. Every number of days is from 0 to 366.
+     *
+     * @param lastDay less than 20 years after the first; both in the years 2000 to 2199
+     * @param rates euros for one unit in the base year: whole cents, above 0, at most ten million
+     * @param milestones their amounts, together at most the maximum
+     * @param maximum of all work under all versions; at most ten thousand million euros
+     * @param supplierMandates ignored for an outside supplier
+     * @param cutOffDays how long after 31 December the supplier can still approve work of that year
+     * @param billAtOnce false to bill after the period
+     * @param minCases 0, or for care the least number of cases in one statement
+     * @param wording a salted commitment to all words, which the parties keep beside the ledger
+     */
+    public record AgreementTerms(
+            Party client,
+            Party supplier,
+            LocalDate firstDay,
+            LocalDate lastDay,
+            Cycle cycle,
+            @MaxItems(16) List<Decimal> rates,
+            @Unit(CENTS) @MaxItems(24) List<Amount> milestones,
+            @Unit(CENTS) Amount maximum,
+            Vat vat,
+            Indexing indexing,
+            SigningLimits clientMandates,
+            SigningLimits supplierMandates,
+            Silence silence,
+            int noticeDays,
+            int paymentDays,
+            int cutOffDays,
+            boolean billAtOnce,
+            int minCases,
+            Hash wording) {
+        /** Copies the lists. */
+        public AgreementTerms {
+            rates = List.copyOf(rates);
+            milestones = List.copyOf(milestones);
+        }
+
+        /** What a party signs. That of the first version is the id of the agreement. */
+        public Hash hash() {
+            return AgreementHashes.of(this);
+        }
+
+        /** Why the contract refuses them whatever its state. The methods below are for terms without a fault. */
+        public Optional<Reason> fault() {
+            return TermsForm.faultOf(this);
+        }
+
+        /** The price of a rate, by its position from 0, for work of a year. Each year's rise is rounded to whole cents. */
+        public Amount price(int rate, int year) {
+            return Pricing.indexed(rates.get(rate), indexing, year);
+        }
+
+        /** The last day on which the supplier can approve work of a year, if the contract has never been stopped. */
+        public LocalDate cutOff(int year) {
+            return LocalDate.of(year, 12, 31).plusDays(cutOffDays);
+        }
+    }
+
+    /** Where a version is. One that a later version has replaced stays {@code SIGNED}. */
+    public enum TermsState {
+        PROPOSED,
+        SIGNED,
+        DECLINED
+    }
+
+    /** A party's signature: an order of {@code approvals}; for an outside supplier, the transaction that relayed its word. */
+    public record TermsConsent(Party party, Hash order, Instant at) {}
+
+    /** The key of a version of an agreement. Versions count from 1; the next proposal takes the number of a declined one. */
+    public record TermsId(Hash agreement, int version) {}
+
+    /**
+     * One version of an agreement.
+     *
+     * @param leaving for a transfer, the party that is replaced
+     * @param consents the proposer's first
+     */
+    public record TermsVersion(
+            AgreementTerms terms, Hash hash, TermsState state, Optional<Party> leaving, List<TermsConsent> consents) {
+        /** The two or three parties that must sign. */
+        public List<Party> signers() {
+            return leaving.map(party -> List.of(terms.client(), terms.supplier(), party))
+                    .orElse(List.of(terms.client(), terms.supplier()));
+        }
+
+        /** Whether it is proposed, and lacks this party's signature. */
+        public boolean awaits(Party party) {
+            return state == TermsState.PROPOSED
+                    && signers().contains(party)
+                    && consents.stream().noneMatch(consent -> consent.party().equals(party));
+        }
+    }
+
+    /** What statements hold until the client answers; all that was ever accepted and credited; invoices less credit notes. */
+    public record WorkTotals(
+            @Unit(CENTS) Amount reserved,
+            @Unit(CENTS) Amount accepted,
+            @Unit(CENTS) Amount credited,
+            @Unit(CENTS) Amount billed) {
+        /** Before any statement. */
+        public static final WorkTotals NONE = new WorkTotals(Amount.ZERO, Amount.ZERO, Amount.ZERO, Amount.ZERO);
+
+        /** Accepted less credited. */
+        public Amount spent() {
+            return accepted.minus(credited);
+        }
+
+        /** Accepted, and on no invoice yet. */
+        public Amount unbilled() {
+            return spent().minus(billed);
+        }
+    }
+
+    /** A party has given notice. No amendment undoes that. */
+    public record Termination(Party by, LocalDate lastDay, Instant at) {}
+
+    /** Where an agreement is on a day. A credit or a higher maximum ends {@code EXHAUSTED}. */
+    public enum AgreementPhase {
+        PROPOSED,
+        DECLINED,
+        SIGNED,
+        RUNNING,
+        EXHAUSTED,
+        ENDED
+    }
+
+    /**
+     * A row of the table {@code agreements}, with the parties and bounds of the version in force, or else of the first.
+     *
+     * @param state that of the first version
+     * @param version in force; 0 until the first is signed
+     * @param lastDay by the terms or by notice, whichever is earlier
+     * @param stopped for how long the contract had been stopped when the first version was proposed
+     */
+    public record AgreementRow(
+            Party client,
+            Party supplier,
+            TermsState state,
+            int version,
+            LocalDate firstDay,
+            LocalDate lastDay,
+            Optional<Termination> notice,
+            @Unit(CENTS) Amount maximum,
+            WorkTotals totals,
+            Duration stopped) {
+        /** What further statements can take. */
+        public Amount left() {
+            return maximum.minus(totals.spent()).minus(totals.reserved());
+        }
+
+        /** Where it is on a day. */
+        public AgreementPhase phase(LocalDate today) {
+            if (state != TermsState.SIGNED) {
+                return state == TermsState.PROPOSED ? AgreementPhase.PROPOSED : AgreementPhase.DECLINED;
+            } else if (today.isAfter(lastDay)) {
+                return AgreementPhase.ENDED;
+            } else if (totals.spent().equals(maximum)) {
+                return AgreementPhase.EXHAUSTED;
+            }
+            return today.isBefore(firstDay) ? AgreementPhase.SIGNED : AgreementPhase.RUNNING;
+        }
+
+        AgreementRow with(WorkTotals next) {
+            return new AgreementRow(
+                    client, supplier, state, version, firstDay, lastDay, notice, maximum, next, stopped);
+        }
+    }
+
+    /** A member's order publishes the next version of its particulars. The governors can too, to end a false claim to a number. */
+    public record PublishParticulars(Party party, int version, Particulars particulars) implements Call<Void> {}
+
+    /** A client's order sets its budget for a year, never below what is reserved and spent. */
+    public record SetYearBudget(
+            Party party, int year, @Unit(CENTS) Amount maximum) implements Call<Void> {}
+
+    /** The host's order admits an outside supplier with version 1. The next version changes its particulars or its key. */
+    public record AdmitSupplier(Party party, int version, AccountId key, Hash commitment, boolean hasVatNumber)
+            implements Call<Void> {}
+
+    /** The host's clerk or order suspends an outside supplier: its key signs nothing, and silence accepts nothing of it. */
+    @AlwaysPossible
+    public record SuspendSupplier(Party party) implements Call<Void> {}
+
+    /** The host's order ends the suspension that began at exactly this time. */
+    public record ReinstateSupplier(Party party, Instant suspended) implements Call<Void> {}
+
+    /** A member's order proposes and signs the next version. With one other party than before, it is a transfer. */
+    public record ProposeTerms(Party by, Hash agreement, int version, AgreementTerms terms) implements Call<Void> {
+        /** The proposal of a new agreement, whose id is the hash of these terms. */
+        public static ProposeTerms first(Party by, AgreementTerms terms) {
+            return new ProposeTerms(by, terms.hash(), 1, terms);
+        }
+    }
+
+    /** What a member does by an order, and an outside supplier by a {@link SupplierWord}. */
+    public sealed interface PartyAct permits SignTerms, DeclineTerms, EndAgreement {
+        /** The party that acts. */
+        Party by();
+    }
+
+    /** Signs the proposal with exactly this hash. The last signature brings it into force, and outdates all open statements. */
+    public record SignTerms(Party by, Hash agreement, int version, Hash hash) implements Call<Void>, PartyAct {}
+
+    /** Declines a proposal, or withdraws one's own. A member's clerk may do this alone. */
+    public record DeclineTerms(Party by, Hash agreement, int version, Hash hash) implements Call<Void>, PartyAct {}
+
+    /** Gives notice: the agreement ends on this day or, if that is later, after its days of notice. */
+    public record EndAgreement(Party by, Hash agreement, LocalDate lastDay) implements Call<Void>, PartyAct {}
+
+    /** What an outside supplier signs with its key. */
+    public record SupplierWord(PartyAct act, long number, Instant validUntil, Optional<AccountId> submitter)
+            implements Statement {}
+
+    /** Any account relays the word of an outside supplier. */
+    public record RelaySupplier(Signed<SupplierWord> signed) implements Call<Void> {}
+
+    /** A party. */
+    public record PartyOf(Party party) implements Query<Optional<PartyRow>> {}
+
+    /** One version of a party's particulars. */
+    public record ProfileOf(Party party, int version) implements Query<Optional<ProfileRow>> {}
+
+    /** The outside supplier of a member whose present key this is, also while it is suspended. */
+    public record SupplierWithKey(Party host, AccountId key) implements Query<Optional<Party>> {}
+
+    /** A client's budget. */
+    public record YearBudgetOf(Party party, int year) implements Query<Optional<YearBudget>> {}
+
+    /** An agreement. A pending amendment is the version after the one in force. */
+    public record AgreementOf(Hash agreement) implements Query<Optional<AgreementRow>> {}
+
+    /** A version of an agreement. */
+    public record TermsOf(Hash agreement, int version) implements Query<Optional<TermsVersion>> {}
+
+    /** A version has come into force. */
+    public record TermsSigned(Hash agreement, int version) implements Event {}
+
+    /** A name or a part of an address is blank, or has a control character. */
+    public record WrongAddress() implements Reason {}
+
+    /** The OIN has not exactly 20 digits. */
+    public record WrongOin() implements Reason {}
+
+    /** The number of the chamber of commerce has not exactly 8 digits. */
+    public record WrongKvk() implements Reason {}
+
+    /** The VAT number has not the form {@code NL123456789B01}. */
+    public record WrongVatNumber() implements Reason {}
+
+    /** The IBAN is mistyped, or outside SEPA. */
+    public record WrongIban() implements Reason {}
+
+    /** Another member has published this OIN or KvK number. */
+    public record NumberTaken(Party party) implements Reason {}
+
+    /** The key is or was that of another outside supplier of this host. */
+    public record KeyTaken() implements Reason {}
+
+    /** The VAT category needs this party's VAT number. One that was given cannot be left out later. */
+    public record VatNumberNeeded(Party party) implements Reason {}
+
+    /** The party has no particulars. */
+    public record UnknownParty(Party party) implements Reason {}
+
+    /** The outside supplier is suspended. */
+    public record SupplierSuspended() implements Reason {}
+
+    /** The call names another version or suspension than the ledger expects. */
+    public record OutOfDate() implements Reason {}
+
+    /** The client must be a member, and the supplier another member or the client's own outside supplier. */
+    public record WrongParties() implements Reason {}
+
+    /** A date or a number of days is out of bounds. */
+    public record WrongDates() implements Reason {}
+
+    /** A rate, milestone, maximum or the indexing is out of bounds. */
+    public record WrongPrices() implements Reason {}
+
+    /** A rate is no whole number of cents. */
+    public record FractionOfCent() implements Reason {}
+
+    /** The percentage does not fit the VAT category. */
+    public record WrongVat() implements Reason {}
+
+    /** A side has no function with a mandate. */
+    public record NoMandates() implements Reason {}
+
+    /** The signer is no party to this. */
+    public record NotAParty() implements Reason {}
+
+    /** No such agreement is in force. */
+    public record NoAgreement() implements Reason {}
+
+    /** No proposal with this version and hash waits for this party. */
+    public record NoSuchProposal() implements Reason {}
+
+    /** The agreement has an open proposal already, or the proposer has 64 with one party. */
+    public record ProposalsOpen() implements Reason {}
+
+    /** An amendment changes the cycle, the kind of work or both parties, or leaves out accepted work. */
+    public record WrongAmendment() implements Reason {}
+
+    /** A maximum or budget would be below what is already taken. */
+    public record BelowAccepted(@Unit(CENTS) Amount amount) implements Reason {}
+
+    /** The period, or the notice, lies after the end of the agreement. */
+    public record AfterEnd(LocalDate lastDay) implements Reason {}
+
+    /** One key or person acts for both sides. */
+    public record BothSides() implements Reason {}
+}

@@ -1,0 +1,179 @@
+package org.tallystick.contracts.agreement;
+
+import static org.tallystick.contracts.agreement.AgreementChecks.earlier;
+import static org.tallystick.contracts.agreement.AgreementChecks.isAtMost;
+import static org.tallystick.contracts.agreement.AgreementChecks.require;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.BudgetYear;
+import org.tallystick.contracts.agreement.TermsRecords.WorkTotals;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
+import org.tallystick.contracts.agreement.WorkRecords.AboveAgreed;
+import org.tallystick.contracts.agreement.WorkRecords.AboveYearBudget;
+import org.tallystick.contracts.agreement.WorkRecords.Signoff;
+import org.tallystick.contracts.agreement.WorkRecords.TermsAmended;
+import org.tallystick.contracts.agreement.WorkRecords.TooManyOpen;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/**
+ * The only writer of statements. Each row has a share in the totals of its agreement and its year, and in two counters. A change
+ * replaces the old share by the new one, so these always equal the sums over the rows.
+ */
+record WorkBook(AgreementTables tables, CareRules care) {
+    /** The most open statements and credits of one supplier under one agreement. An amendment must outdate them in one call. */
+    static final int MAX_OPEN = 200;
+
+    static final YearBudget NO_BUDGET = new YearBudget(Amount.ZERO, Amount.ZERO, Amount.ZERO);
+
+    /** Whether a statement is accepted, and not wholly credited. */
+    static boolean isOwed(WorkRow work) {
+        boolean isAccepted = work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
+        return isAccepted && !work.entry().isCredit() && !work.uncredited().isZero();
+    }
+
+    /** Whether a statement keeps others from its subject, milestone or cases. */
+    static boolean holdsPlace(WorkRow work) {
+        return work.state().isOpen() || isOwed(work);
+    }
+
+    /** Checks that a statement is in the state that a call needs. */
+    void requireState(StateReader state, WorkRow work, boolean isRight) throws ContractRevert {
+        if (!isRight && work.state() == WorkState.OUTDATED) {
+            int version = tables.agreement(state, work.entry().agreement()).version();
+            throw new ContractRevert(new TermsAmended(version));
+        }
+        require(isRight, new WrongWorkState(work.state()));
+    }
+
+    /** Checks that the agreement and the client's year have room for a statement that holds none yet. */
+    void requireRoom(StateReader state, WorkRow work) throws ContractRevert {
+        Amount left = tables.agreement(state, work.entry().agreement()).left();
+        require(isAtMost(work.amount(), left), new AboveAgreed(left));
+        BudgetYear year = yearOf(work);
+        Amount leftOfYear = tables.budgets().get(state, year).orElse(NO_BUDGET).left();
+        require(isAtMost(work.amount(), leftOfYear), new AboveYearBudget(year.year(), leftOfYear));
+    }
+
+    /** Adds a prepared statement. */
+    void add(CallContext context, Hash id, WorkRow work) throws ContractRevert {
+        require(tables.add(context, AgreementHashes.openWorks(work), 1) <= MAX_OPEN, new TooManyOpen());
+        tables.works().put(context, id, work);
+    }
+
+    /** Writes a change, and returns the new row. */
+    WorkRow write(CallContext context, Hash id, WorkChange change) throws ContractRevert {
+        WorkRow before = change.before();
+        WorkRow after = change.after();
+        tables.works().put(context, id, after);
+        replaceShare(context, after, shareOf(before), shareOf(after));
+        if (before.state().isOpen() && !after.state().isOpen()) {
+            tables.add(context, AgreementHashes.openWorks(after), -1);
+        }
+        if (silentCents(before) != silentCents(after)) {
+            tables.add(context, AgreementHashes.silentCents(after.entry()), silentCents(after) - silentCents(before));
+        }
+        if (holdsPlace(before) && !holdsPlace(after) && !after.entry().isCredit()) {
+            care.release(context, id, after.entry());
+        }
+        return after;
+    }
+
+    /** Accepts a statement that is no credit, by a person or by silence, and sets the time of its invoice. */
+    void accept(CallContext context, Hash id, WorkRow work, Optional<Signoff> person) throws ContractRevert {
+        AgreementTerms terms = tables.termsOf(context, work);
+        LocalDate agreedEnd =
+                tables.agreement(context, work.entry().agreement()).lastDay();
+        LocalDate end = earlier(terms.cycle().endOf(work.entry().period()), agreedEnd);
+        Instant now = context.timestamp();
+        Instant due = terms.billAtOnce() ? now : context.startOf(end.plusDays(1));
+        write(
+                context,
+                id,
+                new WorkChange(work, WorkState.ACCEPTED).decided(person, now).dueAt(due));
+    }
+
+    /** Ends all open statements and credits of an agreement, whose terms are about to change. */
+    void outdate(CallContext context, Hash agreement) throws ContractRevert {
+        for (WorkState state : WorkState.values()) {
+            if (state.isOpen()) {
+                outdate(context, agreement, state);
+            }
+        }
+    }
+
+    private void outdate(CallContext context, Hash agreement, WorkState state) throws ContractRevert {
+        List<StateMap.Entry<Hash, WorkRow>> page;
+        do {
+            page = tables.worksByAgreement()
+                    .entries(context)
+                    .under(agreement, state)
+                    .first(MAX_OPEN);
+            for (StateMap.Entry<Hash, WorkRow> open : page) {
+                write(context, open.key(), new WorkChange(open.value(), WorkState.OUTDATED));
+            }
+        } while (page.size() == MAX_OPEN);
+    }
+
+    /** A credit has no share: it shows in the statement that it lowers. */
+    private static WorkTotals shareOf(WorkRow work) {
+        Amount none = Amount.ZERO;
+        if (work.entry().isCredit()) {
+            return WorkTotals.NONE;
+        } else if (work.state().awaitsClient()) {
+            return new WorkTotals(work.amount(), none, none, none);
+        } else if (work.state() == WorkState.ACCEPTED) {
+            return new WorkTotals(none, work.amount(), none, none);
+        } else if (work.state() == WorkState.BILLED) {
+            return new WorkTotals(none, work.amount(), Pricing.total(work.credited()), work.uncredited());
+        }
+        return WorkTotals.NONE;
+    }
+
+    private static long silentCents(WorkRow work) {
+        boolean isAccepted = work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
+        boolean isSilent = work.state() == WorkState.NOTICED
+                || (isAccepted && work.trail().decider().isEmpty());
+        return isSilent ? work.uncredited().units() : 0;
+    }
+
+    private void replaceShare(CallContext context, WorkRow work, WorkTotals old, WorkTotals next)
+            throws ContractRevert {
+        if (old.equals(next)) {
+            return;
+        }
+        AgreementRow row = tables.agreement(context, work.entry().agreement());
+        WorkTotals totals = row.totals();
+        WorkTotals changed = new WorkTotals(
+                totals.reserved().minus(old.reserved()).plus(next.reserved()),
+                totals.accepted().minus(old.accepted()).plus(next.accepted()),
+                totals.credited().minus(old.credited()).plus(next.credited()),
+                totals.billed().minus(old.billed()).plus(next.billed()));
+        tables.agreements().put(context, work.entry().agreement(), row.with(changed));
+        tables.budgets()
+                .update(
+                        context,
+                        yearOf(work),
+                        NO_BUDGET,
+                        budget -> new YearBudget(
+                                budget.maximum(),
+                                budget.reserved().minus(old.reserved()).plus(next.reserved()),
+                                budget.spent().minus(old.spent()).plus(next.spent())));
+    }
+
+    private static BudgetYear yearOf(WorkRow work) {
+        return new BudgetYear(work.client(), work.entry().period().getYear());
+    }
+}
