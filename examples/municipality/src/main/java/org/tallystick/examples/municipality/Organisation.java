@@ -3,10 +3,17 @@ package org.tallystick.examples.municipality;
 import java.net.URI;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.application.Access;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
+import org.tallystick.model.AccountId;
 
 /**
  * What the parts for agreements and care share: the organisation that runs this node. It holds no state. Safe for use by several
@@ -14,13 +21,13 @@ import org.tallystick.application.Orders.OrderKind;
  */
 public final class Organisation {
     /** The role that signs terms, by orders of two. Terms can give it a mandate for statements of work. */
-    public static final String BUDGET_HOLDER = "budget-holder";
+    public static final String BUDGET_HOLDER = Agreement.BUDGET_HOLDER;
 
     /** The second role to which terms can give a mandate for statements of work. */
-    public static final String MANAGER = "manager";
+    public static final String MANAGER = Agreement.MANAGER;
 
     /** The role that only prepares statements of work. */
-    public static final String TEAM_LEAD = "team-lead";
+    public static final String TEAM_LEAD = Agreement.TEAM_LEAD;
 
     /** All three. */
     public static final List<String> STAFF_ROLES = List.of(BUDGET_HOLDER, MANAGER, TEAM_LEAD);
@@ -68,6 +75,35 @@ public final class Organisation {
     /** Its name on the ledger, which is the scope of its roles. */
     public String id() {
         return kit.organisation();
+    }
+
+    /** The organisation as a party to agreements. */
+    public Party party() {
+        return new Party(id());
+    }
+
+    /** The outside supplier of this organisation whose present key this is, also while it is suspended. */
+    public Optional<Party> supplierWith(AccountId key) {
+        return kit.query(new SupplierWithKey(party(), key));
+    }
+
+    /** For which party a caller acts: this one for its staff, or an outside supplier. Refuses others with {@code NotAllowed}. */
+    public Party partyOf(Request request) {
+        if (kit.personOf(request.caller()).isPresent()) {
+            return party();
+        }
+        return supplierWith(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed"));
+    }
+
+    /** Callers that are an outside supplier. A key that is enrolled for a member of staff never is. */
+    public Access suppliers() {
+        return Access.of(caller ->
+                supplierWith(caller).isPresent() && kit.personOf(caller).isEmpty());
+    }
+
+    /** {@link #STAFF} and {@link #suppliers}. Show each only what belongs to {@link #partyOf} the request. */
+    public Access staffOrSuppliers() {
+        return STAFF.or(suppliers());
     }
 
     /** Its name as the pages show it. Invoices take that of its particulars instead. */

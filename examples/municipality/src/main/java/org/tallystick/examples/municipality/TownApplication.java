@@ -17,6 +17,7 @@ import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
+import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.agreements.AgreementsPart;
@@ -113,7 +114,7 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers(), new Pins());
+        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement());
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.tallystick.application.Application;
 import org.tallystick.application.Mandate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.model.PublicKey;
@@ -49,7 +50,7 @@ final class TownMandate {
 
     /** Adds what an organisation needs for agreements, beside its service and its sign-in. */
     static Mandate addAgreements(Mandate mandate) {
-        return mandate.office(Organisation.BUDGET_HOLDER);
+        return mandate.office(Organisation.BUDGET_HOLDER, Agreement.SIGNATORY);
     }
 
     private static List<String> staffRolesOf(Set<TownSubject> subjects) {
