@@ -26,6 +26,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.ValueJson;
 
 /**
  * A club shares dossiers with a rival whose node is no holder. The club's auditor, whose node is one, reads none.
@@ -119,10 +120,16 @@ record SharingStory(KitFixture fixture, List<Club> clubs) {
 
     private void assertWithheldIsNotAbsent() {
         Hash id = send().id();
-        ReadGrant ended = new ReadGrant(DossierContract.CLERK, DossierContract.PURPOSE, Instant.EPOCH);
 
-        fixture.decide(List.of(new AllowReading(Shelf.SHARED.dataClass("club"), ended)));
-
+        allowReadingUntil(Instant.EPOCH);
         assertThatThrownBy(() -> foundAt(RECEIVER, id)).hasCauseInstanceOf(LedgerBusyException.class);
+
+        allowReadingUntil(ValueJson.MAX_DATE);
+        assertThat(foundAt(RECEIVER, id)).contains(MATCH);
+    }
+
+    private void allowReadingUntil(Instant end) {
+        ReadGrant grant = new ReadGrant(DossierContract.CLERK, DossierContract.PURPOSE, end);
+        fixture.decide(List.of(new AllowReading(Shelf.SHARED.dataClass("club"), grant)));
     }
 }
