@@ -1,12 +1,68 @@
 package org.tallystick.examples.municipality.suppliers;
 
+import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ListSuppliers;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.MySupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ShowSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.StopMyCode;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDownSuppliers;
 
-/** Outside suppliers, which have no node of their own. */
+/**
+ * Outside suppliers, which have no node of their own. One person can suspend a supplier or turn it down; all else is an order. The
+ * other packages serve an admitted supplier as {@link Organisation#partyOf the caller's party}.
+ */
 public final class SuppliersPart {
+    /** No limit that all strangers share, since one of them could use it up. The handlers are cheap for an unknown key. */
+    private static final Access EVERY_KEY = Access.of(caller -> true);
+
+    private static final int WRITES_A_MINUTE = 10;
+
     private SuppliersPart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    public static void install(Organisation organisation, Definition application) {
+        OutsideSuppliers suppliers = new OutsideSuppliers(organisation);
+        SupplierIntake intake = new SupplierIntake(organisation);
+        SupplierOrders orders = new SupplierOrders(organisation);
+        SupplierNotes notes = new SupplierNotes(suppliers);
+        Access admitted = organisation.suppliers().eachAtMost(WRITES_A_MINUTE);
+        application.keep(SupplierDossier.KIND);
+        orders.kinds().forEach(application::order);
+
+        application.read(MySupplier.class, EVERY_KEY, (asked, request) -> suppliers.viewOf(request.caller()));
+        application.write(RegisterSupplier.class, EVERY_KEY.eachAtMost(WRITES_A_MINUTE), intake::register);
+        application.act(ChangeSupplier.class, admitted, intake::change);
+        application.act(
+                StopMyCode.class,
+                admitted,
+                (wish, request) -> suspend(suppliers, organisation.partyOf(request), request));
+
+        application.read(ListSuppliers.class, Organisation.STAFF, (asked, request) -> suppliers.list());
+        application.read(ShowSupplier.class, Organisation.STAFF, (asked, request) -> notes.file(asked.party()));
+        application.act(
+                SuspendOutsider.class,
+                Organisation.APPROVERS,
+                (wish, request) -> suspend(suppliers, wish.party(), request));
+        application.act(TurnDownSuppliers.class, Organisation.BUDGET_HOLDERS, intake::turnDown);
+        application.write(AdmitOutsider.class, Organisation.BUDGET_HOLDERS, orders::admit);
+        application.write(ReinstateOutsider.class, Organisation.BUDGET_HOLDERS, orders::reinstate);
+    }
+
+    /** A repetition would cost the service a transaction. */
+    private static void suspend(OutsideSuppliers suppliers, Party party, WriteRequest request) {
+        Operation.require(suppliers.row(party).flatMap(PartyRow::suspended).isEmpty(), "NothingToDo");
+        request.call(new SuspendSupplier(party));
+    }
 }

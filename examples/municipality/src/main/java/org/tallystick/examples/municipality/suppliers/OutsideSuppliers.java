@@ -1,0 +1,127 @@
+package org.tallystick.examples.municipality.suppliers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierStanding;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
+import org.tallystick.model.AccountId;
+
+/** Reads the outside suppliers that this node's organisation hosts. Safe for use by several threads; methods block. */
+public final class OutsideSuppliers {
+    private final Organisation organisation;
+
+    /** Holds no state. */
+    public OutsideSuppliers(Organisation organisation) {
+        this.organisation = organisation;
+    }
+
+    /** The particulars to which a version of a supplier's profile commits. Empty if they are erased, or kept by another host. */
+    public Optional<Particulars> particulars(Party party, int version) {
+        return organisation
+                .kit()
+                .query(new ProfileOf(party, version))
+                .flatMap(profile -> history(party).stream()
+                        .map(Version::value)
+                        .filter(dossier -> dossier.commitment().equals(profile.commitment()))
+                        .map(SupplierDossier::particulars)
+                        .findFirst());
+    }
+
+    /** All that were admitted, also those that are suspended. */
+    public List<Party> admitted() {
+        return allCurrent().stream().map(version -> version.value().party()).toList();
+    }
+
+    List<Version<SupplierDossier>> allCurrent() {
+        return Versions.onEveryPage(
+                after -> organisation.dossiers().all(SupplierDossier.class, after, Dossiers.MAX_PAGE));
+    }
+
+    /** The drafts of parties that were never admitted. */
+    List<Version<SupplierDossier>> registrations() {
+        return Versions.onEveryPage(
+                        after -> organisation.dossiers().drafts(SupplierDossier.class, after, Dossiers.MAX_PAGE))
+                .stream()
+                .filter(draft -> row(draft.value().party()).isEmpty())
+                .toList();
+    }
+
+    Optional<PartyRow> row(Party party) {
+        return organisation.kit().query(new PartyOf(party));
+    }
+
+    Optional<Version<SupplierDossier>> current(Party party) {
+        return organisation.dossiers().find(SupplierDossier.idOf(party), SupplierDossier.class);
+    }
+
+    Optional<Version<SupplierDossier>> draft(Party party) {
+        return organisation.dossiers().draftOf(SupplierDossier.idOf(party), SupplierDossier.class);
+    }
+
+    private List<Version<SupplierDossier>> history(Party party) {
+        return organisation.dossiers().history(SupplierDossier.idOf(party), SupplierDossier.class);
+    }
+
+    /** An admitted supplier, or a registration that waits. */
+    Optional<SupplierView> view(Party party) {
+        Optional<Version<SupplierDossier>> draft = draft(party);
+        return current(party).or(() -> draft).map(shown -> {
+            SupplierStanding standing = row(party)
+                    .map(row -> row.suspended().isPresent() ? SupplierStanding.SUSPENDED : SupplierStanding.ADMITTED)
+                    .orElse(SupplierStanding.WAITING);
+            Optional<AwaitedDetails> awaited = draft.map(next -> new AwaitedDetails(
+                    next.number(),
+                    next.value().particulars(),
+                    !next.value().key().equals(shown.value().key())));
+            return new SupplierView(party, standing, shown.value().particulars(), shown.at(), awaited);
+        });
+    }
+
+    List<SupplierView> list() {
+        return Stream.concat(registrations().stream(), allCurrent().stream())
+                .map(version -> version.value().party())
+                .distinct()
+                .flatMap(party -> view(party).stream())
+                .toList();
+    }
+
+    /** What a key sees of itself. A key that has been replaced learns nothing new, since a thief may have it. */
+    Optional<SupplierView> viewOf(AccountId key) {
+        Optional<Party> own = organisation.kit().query(new SupplierWithKey(new Party(organisation.id()), key));
+        if (own.isPresent()) {
+            return view(own.get()).map(OutsideSuppliers::withoutDetailsOfOtherKey);
+        }
+        Party party = SupplierDossier.partyOf(organisation.id(), key);
+        boolean wasAdmitted = row(party).isPresent();
+        if (!wasAdmitted
+                && draft(party).filter(draft -> draft.value().key().equals(key)).isPresent()) {
+            return view(party);
+        }
+        SupplierStanding standing = wasAdmitted ? SupplierStanding.REPLACED : SupplierStanding.TURNED_DOWN;
+        return organisation
+                .dossiers()
+                .version(SupplierDossier.idOf(party), 1, SupplierDossier.class)
+                .filter(first -> first.value().key().equals(key))
+                .map(first ->
+                        new SupplierView(party, standing, first.value().particulars(), first.at(), Optional.empty()));
+    }
+
+    /** The present key is told that another is about to replace it, and no more. */
+    private static SupplierView withoutDetailsOfOtherKey(SupplierView view) {
+        Optional<AwaitedDetails> awaited = view.awaited()
+                .map(next -> next.hasOtherKey() ? new AwaitedDetails(next.draft(), view.particulars(), true) : next);
+        return new SupplierView(view.party(), view.standing(), view.particulars(), view.since(), awaited);
+    }
+}

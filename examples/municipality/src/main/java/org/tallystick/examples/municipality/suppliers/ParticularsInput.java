@@ -1,0 +1,31 @@
+package org.tallystick.examples.municipality.suppliers;
+
+import java.util.Locale;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.examples.municipality.TypedText;
+
+/** Gives typed particulars one spelling, and refuses what the contract would refuse of a member. */
+final class ParticularsInput {
+    private ParticularsInput() {}
+
+    static Particulars checked(Particulars typed) {
+        Particulars clean = new Particulars(
+                TypedText.clean(typed.name()),
+                TypedText.clean(typed.street()),
+                TypedText.clean(typed.postcode()).toUpperCase(Locale.ROOT),
+                TypedText.clean(typed.city()),
+                typed.kind(),
+                compact(typed.number()),
+                compact(typed.vatNumber()),
+                compact(typed.iban()));
+        clean.fault().ifPresent(reason -> {
+            throw Operation.refusal(reason.getClass().getSimpleName());
+        });
+        return clean;
+    }
+
+    private static String compact(String typed) {
+        return TypedText.clean(typed).replaceAll("[ .]", "").toUpperCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,87 @@
+package org.tallystick.examples.municipality.suppliers;
+
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.agreement.TermsRecords.AdmitSupplier;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
+
+/** Prepares the orders that admit a supplier, change it, give it a new key, and end its suspension. */
+final class SupplierOrders {
+    private final Organisation organisation;
+    private final OutsideSuppliers suppliers;
+    private final OrderKind admitting;
+    private final OrderKind replacingKey;
+    private final OrderKind reinstating;
+
+    SupplierOrders(Organisation organisation) {
+        this.organisation = organisation;
+        this.suppliers = new OutsideSuppliers(organisation);
+        SupplierNotes notes = new SupplierNotes(suppliers);
+        admitting = Organisation.orderKind("admit-supplier").notes(notes::of);
+        replacingKey =
+                Organisation.orderKind("replace-supplier-key").notes(notes::of).onEnded(this::tidy);
+        reinstating = Organisation.orderKind("reinstate-supplier").notes(notes::of);
+    }
+
+    List<OrderKind> kinds() {
+        return List.of(admitting, replacingKey, reinstating);
+    }
+
+    Draft admit(AdmitOutsider wish, WriteRequest request) {
+        Version<SupplierDossier> draft = suppliers
+                .draft(wish.party())
+                .filter(waiting -> waiting.number() == wish.draft())
+                .orElseThrow(() -> Operation.refusal("NoDraft"));
+        if (wish.replaces().isEmpty()) {
+            return request.prepare(admitting, admission(draft));
+        }
+        Operation.require(suppliers.row(wish.party()).isEmpty(), "NoDraft");
+        Party party = wish.replaces().get();
+        Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.refusal("NotFound"));
+        SupplierDossier registered = draft.value();
+        SupplierIntake.requireVatNumberKept(present.value(), registered.particulars());
+        SupplierDossier next = new SupplierDossier(party, registered.key(), registered.particulars(), Secrets.random());
+        return request.prepare(replacingKey, admission(request.draft(present.revise(next))));
+    }
+
+    /** One step, so that the dossier and the ledger's commitment change together. */
+    private Step admission(Version<SupplierDossier> draft) {
+        int last = suppliers.row(draft.value().party()).map(PartyRow::version).orElse(0);
+        return organisation.dossiers().adoption(draft).and(draft.value().admission(last + 1));
+    }
+
+    /** The registration that has brought a new key has served its purpose. */
+    private void tidy(Content order, Clerk clerk) {
+        Versions.discardUnadopted(order, clerk);
+        for (AdmitSupplier call : order.carriedOut(AdmitSupplier.class)) {
+            Party registered = SupplierDossier.partyOf(organisation.id(), call.key());
+            if (suppliers.row(registered).isEmpty()) {
+                suppliers.draft(registered).ifPresent(clerk::discard);
+            }
+        }
+    }
+
+    Draft reinstate(ReinstateOutsider wish, WriteRequest request) {
+        Instant since = suppliers
+                .row(wish.party())
+                .filter(row -> wish.party().host().equals(organisation.id()))
+                .flatMap(PartyRow::suspended)
+                .orElseThrow(() -> Operation.refusal("NothingToDo"));
+        return request.prepare(reinstating, Step.of(new ReinstateSupplier(wish.party(), since)));
+    }
+}

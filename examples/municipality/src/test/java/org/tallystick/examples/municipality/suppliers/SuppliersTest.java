@@ -1,0 +1,207 @@
+package org.tallystick.examples.municipality.suppliers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.agreement.TermsRecords.NumberKind;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ListSuppliers;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.MySupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ShowSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.StopMyCode;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierStanding;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDownSuppliers;
+import org.tallystick.model.AccountId;
+
+/** The life of an outside supplier: intake, orders, notes and views. */
+class SuppliersTest {
+    private static final String NAME = "Tuinwerk Jansen";
+    private static final Particulars FIRST = SupplierDesk.particulars(NAME);
+    private static final String OTHER_IBAN = "NL91ABNA0417164300";
+
+    private final BenchRegion region = new BenchRegion();
+    private final BenchOrganisation town = region.organisation("town");
+    private final OutsideSuppliers suppliers = new OutsideSuppliers(town.organisation());
+    private final BenchSupplier gardener = BenchSupplier.registered(region, town, NAME);
+
+    private static Particulars with(String number, String vatNumber, String iban) {
+        return new Particulars(
+                NAME, FIRST.street(), FIRST.postcode(), FIRST.city(), NumberKind.KVK, number, vatNumber, iban);
+    }
+
+    private static Particulars withIban(String iban) {
+        return with(FIRST.number(), FIRST.vatNumber(), iban);
+    }
+
+    private List<String> warningsOf(Draft order) {
+        return town.notes(order).stream().filter(Note::isWarning).map(Note::key).toList();
+    }
+
+    private boolean isServed(AccountId key) {
+        return town.organisation().suppliers().accepts(town.organisation().kit(), key);
+    }
+
+    @Test
+    void aRegistrationCountsOnlyAfterTwoBudgetHoldersAndStaysOffTheLedger() {
+        town.refuses("NotAllowed", town.manager(), gardener.admission(Optional.empty()));
+        Draft order = town.call(town.budgetHolder(0), gardener.admission(Optional.empty()));
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.WAITING);
+        assertThat(isServed(gardener.key())).isFalse();
+        assertThat(warningsOf(order)).isEmpty();
+
+        town.approve(order);
+
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.ADMITTED);
+        assertThat(isServed(gardener.key())).isTrue();
+        assertThat(suppliers.admitted()).containsExactly(gardener.party());
+        assertThat(suppliers.particulars(gardener.party(), 1)).contains(FIRST);
+        assertThat(region.query(new ProfileOf(gardener.party(), 1))
+                        .orElseThrow()
+                        .particulars())
+                .isEmpty();
+    }
+
+    @Test
+    void aSupplierIsKnownOnlyAtItsHostAndSeesNoOther() {
+        gardener.admitted();
+        BenchOrganisation village = region.organisation("village");
+
+        assertThat(village.call(gardener.key(), new MySupplier())).isEmpty();
+        assertThat(new OutsideSuppliers(village.organisation()).particulars(gardener.party(), 1))
+                .isEmpty();
+        village.refuses("NotFound", village.manager(), new ShowSupplier(gardener.party()));
+        village.refuses("MissingRole", village.manager(), new SuspendOutsider(gardener.party()));
+        town.refuses("NotAllowed", gardener.key(), new ListSuppliers());
+        town.refuses("NotAllowed", gardener.key(), new ShowSupplier(gardener.party()));
+        assertThat(town.call(region.account("stranger"), new MySupplier())).isEmpty();
+    }
+
+    @Test
+    void wrongParticularsStaffAndRepetitionsAreRefusedByName() {
+        AccountId key = region.account("stranger");
+
+        town.refuses("WrongIban", key, new RegisterSupplier(withIban("NL91ABNA0417164301")));
+        town.refuses("WrongKvk", key, new RegisterSupplier(with("1234567", "", OTHER_IBAN)));
+        town.refuses("WrongVatNumber", key, new RegisterSupplier(with("12345678", "NL1B01", OTHER_IBAN)));
+        town.refuses("BothSides", town.budgetHolder(0), new RegisterSupplier(FIRST));
+        town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
+        gardener.admitted();
+        town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
+    }
+
+    @Test
+    void strangersFillTheWaitingListAndNoMoreWhileSuppliersStillChange() {
+        gardener.admitted();
+        List<Party> flood = IntStream.range(0, SupplierOperations.MAX_WAITING)
+                .mapToObj(number -> BenchSupplier.registered(region, town, "false " + number)
+                        .party())
+                .toList();
+        AccountId late = region.account("late");
+
+        town.refuses("SuppliersFull", late, new RegisterSupplier(FIRST));
+        gardener.call(new ChangeSupplier(withIban(OTHER_IBAN)));
+        town.call(town.budgetHolder(0), new TurnDownSuppliers(flood));
+
+        town.call(late, new RegisterSupplier(FIRST));
+        assertThat(town.call(town.teamLead(), new ListSuppliers()))
+                .extracting(SupplierView::standing)
+                .containsExactly(SupplierStanding.WAITING, SupplierStanding.ADMITTED);
+    }
+
+    @Test
+    void whatIsTurnedDownIsNotAdmittedNorSwappedUnderThePreparer() {
+        AdmitOutsider seen = gardener.admission(Optional.empty());
+        Draft order = town.call(town.budgetHolder(0), seen);
+        town.call(town.budgetHolder(0), new TurnDownSuppliers(List.of(gardener.party())));
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.TURNED_DOWN);
+
+        gardener.call(new RegisterSupplier(withIban(OTHER_IBAN)));
+
+        assertThat(town.tryToApprove(order)).containsExactly("NoDraft");
+        town.refuses("NoDraft", town.budgetHolder(0), seen);
+    }
+
+    @Test
+    void aChangeNeedsAnOrderWarnsOfAnotherAccountAndLeavesOldVersions() {
+        gardener.admitted();
+        town.refuses("NothingToDo", gardener.key(), new ChangeSupplier(FIRST));
+        town.refuses(
+                "SupplierVatNumberStays", gardener.key(), new ChangeSupplier(with(FIRST.number(), "", FIRST.iban())));
+        gardener.call(new ChangeSupplier(withIban("nl91 abna 0417 1643 00")));
+        town.refuses("SupplierChangeWaits", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
+        assertThat(gardener.view().particulars()).isEqualTo(FIRST);
+
+        Draft order = town.call(town.budgetHolder(0), gardener.admission(Optional.empty()));
+        assertThat(warningsOf(order)).containsExactly("suppliers.otherIban");
+        town.approve(order);
+
+        assertThat(suppliers.particulars(gardener.party(), 1)).contains(FIRST);
+        assertThat(suppliers.particulars(gardener.party(), 2)).contains(withIban(OTHER_IBAN));
+    }
+
+    @Test
+    void oneKeySuspendsAndOnlyAnOrderReinstates() {
+        gardener.admitted();
+        town.refuses("NothingToDo", town.budgetHolder(0), new ReinstateOutsider(gardener.party()));
+        town.refuses("NotAllowed", town.teamLead(), new SuspendOutsider(gardener.party()));
+
+        gardener.call(new StopMyCode());
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.SUSPENDED);
+        town.refuses("SupplierSuspended", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
+        town.refuses("NothingToDo", town.manager(), new SuspendOutsider(gardener.party()));
+
+        Draft order = town.carryOut(new ReinstateOutsider(gardener.party()));
+        assertThat(warningsOf(order)).containsExactly("suppliers.reinstates");
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.ADMITTED);
+    }
+
+    @Test
+    void aLostCodeIsReplacedAndThePartyStays() {
+        gardener.admitted();
+        BenchSupplier again = BenchSupplier.registered(town, region.account("new code"), withIban(OTHER_IBAN));
+        assertThat(again.file().sameNumber()).extracting(SupplierView::party).containsExactly(gardener.party());
+        assertThat(again.file().warnings())
+                .extracting(Note::key)
+                .containsExactly("suppliers.sameNumber", "suppliers.similarName");
+
+        Draft order = town.call(town.budgetHolder(0), again.admission(Optional.of(gardener.party())));
+        assertThat(warningsOf(order)).containsExactly("suppliers.otherKey", "suppliers.otherIban");
+        assertThat(gardener.view().awaited()).contains(new AwaitedDetails(2, FIRST, true));
+        town.approve(order);
+
+        assertThat(again.view().party()).isEqualTo(gardener.party());
+        assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.REPLACED);
+        assertThat(gardener.view().particulars()).isEqualTo(FIRST);
+        assertThat(isServed(gardener.key())).isFalse();
+        assertThat(town.call(town.teamLead(), new ListSuppliers())).hasSize(1);
+    }
+
+    @Test
+    void aRejectedReplacementLeavesTheSupplierAsItWas() {
+        gardener.admitted();
+        BenchSupplier swindler = BenchSupplier.registered(town, region.account("swindler"), withIban(OTHER_IBAN));
+
+        town.reject(town.call(town.budgetHolder(0), swindler.admission(Optional.of(gardener.party()))));
+
+        assertThat(gardener.view().awaited()).isEmpty();
+        assertThat(isServed(gardener.key())).isTrue();
+        assertThat(isServed(swindler.key())).isFalse();
+    }
+}
