@@ -8,5 +8,7 @@ public final class AgreementsPart {
     private AgreementsPart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    public static void install(Organisation organisation, Definition application) {
+        application.keep(Wording.KIND);
+    }
 }

@@ -1,1 +1,15 @@
-export default {};
+export default {
+  'reason.NoAgreement': 'You have no such agreement in force.',
+  'reason.NoParticulars': 'The particulars of {name} are not known here.',
+  'reason.WordingMissing': 'The proposer has not sent the words of these terms, or has erased them. Do not sign.',
+  'reason.WordingWithheld': 'The proposer does not deliver the words of these terms now. Try again later, or decline.',
+  'reason.WordingDiffers': 'The words are not those to which these terms commit. They cannot be signed.',
+  'reason.WordingUnreadable': 'The words of these terms are too long or have hidden characters. They cannot be signed.',
+  'reason.SecretChanged': 'These terms change the key that finds double statements. They cannot be signed.',
+  'reason.WordsNeeded': 'Fill this in.',
+  'reason.WordsTooLong': 'Use at most {max:number} characters.',
+  'reason.TooManyParagraphs': 'Use at most {max} paragraphs.',
+  'reason.HiddenCharacters': 'This has a character that cannot be seen or printed. Type it instead of pasting it.',
+  'reason.PriceNamedTwice': 'Another line has this name already.',
+  'reason.WrongRouting': 'A routing number has two letters and six digits, such as AB123456.',
+};

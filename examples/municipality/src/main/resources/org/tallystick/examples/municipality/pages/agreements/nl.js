@@ -1,1 +1,15 @@
-export default {};
+export default {
+  'reason.NoAgreement': 'U hebt geen geldende overeenkomst met dit kenmerk.',
+  'reason.NoParticulars': 'De gegevens van {name} zijn hier niet bekend.',
+  'reason.WordingMissing': 'De indiener heeft de tekst van dit voorstel niet gestuurd, of heeft die gewist. Teken niet.',
+  'reason.WordingWithheld': 'De indiener levert de tekst van dit voorstel nu niet. Probeer het later, of wijs het af.',
+  'reason.WordingDiffers': 'De tekst is niet de tekst die in dit voorstel is vastgelegd. Tekenen kan niet.',
+  'reason.WordingUnreadable': 'De tekst van dit voorstel is te lang of bevat verborgen tekens. Tekenen kan niet.',
+  'reason.SecretChanged': 'Dit voorstel wijzigt de sleutel die dubbele verklaringen herkent. Tekenen kan niet.',
+  'reason.WordsNeeded': 'Vul dit in.',
+  'reason.WordsTooLong': 'Gebruik hoogstens {max:number} tekens.',
+  'reason.TooManyParagraphs': 'Gebruik hoogstens {max} alinea’s.',
+  'reason.HiddenCharacters': 'Hier staat een teken dat niet te zien of af te drukken is. Typ de tekst zelf over.',
+  'reason.PriceNamedTwice': 'Een andere regel heeft deze naam al.',
+  'reason.WrongRouting': 'Een routenummer heeft twee letters en zes cijfers, zoals AB123456.',
+};

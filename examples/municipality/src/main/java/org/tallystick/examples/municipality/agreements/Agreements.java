@@ -1,0 +1,133 @@
+package org.tallystick.examples.municipality.agreements;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.contracts.agreement.TermsRecords.TermsVersion;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Hash;
+
+/**
+ * Reads the agreements of this node's organisation with their words. It caches the words, so a part makes one and keeps it. Safe for
+ * use by several threads; methods block.
+ */
+public final class Agreements {
+    private static final String VERSIONS_OF_PARTY = "select distinct agreement, version from ledger_agreement_versions"
+            + " where (terms_client_name = ? or terms_supplier_name = ? or leaving_name = ?)";
+
+    private final Organisation organisation;
+    private final Wordings wordings;
+    private final PartyDirectory directory;
+
+    /**
+     * One version of an agreement.
+     *
+     * @param row the agreement as it stands now, whichever version this is
+     * @param wording checked against the commitment in the terms
+     */
+    public record Agreed(Hash id, int version, AgreementRow row, TermsVersion signed, Wording wording) {
+        /** The figures of this version. */
+        public AgreementTerms terms() {
+            return signed.terms();
+        }
+
+        /** Whether a party is client or supplier in this version. */
+        public boolean has(Party party) {
+            return terms().client().equals(party) || terms().supplier().equals(party);
+        }
+    }
+
+    /** Does not block. */
+    public Agreements(Organisation organisation) {
+        this.organisation = organisation;
+        this.wordings = new Wordings(organisation);
+        this.directory = new PartyDirectory(organisation);
+    }
+
+    /** The names and particulars of the parties. */
+    public PartyDirectory directory() {
+        return directory;
+    }
+
+    /** The version in force; otherwise as {@link #get(Hash, int)}. */
+    public Agreed get(Hash id) {
+        return get(id, row(id).version());
+    }
+
+    /**
+     * A version that all parties have signed, this organisation among them. Refuses the operation with {@code NoAgreement} for any
+     * other, and with a reason that begins with {@code Wording} if this node has no copy of the words and cannot get them.
+     */
+    public Agreed get(Hash id, int version) {
+        TermsVersion signed = version(id, version)
+                .filter(found ->
+                        found.state() == TermsState.SIGNED && found.signers().contains(organisation.party()))
+                .orElseThrow(() -> Operation.refusal("NoAgreement"));
+        return new Agreed(id, version, row(id), signed, wordings.of(new TermsId(id, version), signed));
+    }
+
+    /** The version in force, for a caller that must be its client or supplier; refuses others with {@code NoAgreement}. */
+    public Agreed getFor(Party party, Hash id) {
+        Agreed agreed = get(id);
+        Operation.require(agreed.has(party), "NoAgreement");
+        return agreed;
+    }
+
+    /** The agreements of which a party has signed a version or is asked to, also those that were declined or transferred. */
+    public List<Hash> idsOf(Party party) {
+        return versionsOf(party, "").stream().map(TermsId::agreement).distinct().toList();
+    }
+
+    /** The proposals that lack the signature of a party. */
+    public List<TermsId> awaiting(Party party) {
+        return versionsOf(party, " and state = 'PROPOSED'").stream()
+                .filter(id -> version(id.agreement(), id.version())
+                        .filter(version -> version.awaits(party))
+                        .isPresent())
+                .toList();
+    }
+
+    /** The title of a version, signed or not, for a list. Empty if this organisation is no party, or the words are not in order. */
+    public Optional<String> titleOf(Hash id, int version) {
+        try {
+            return version(id, version)
+                    .filter(found -> found.signers().contains(organisation.party()))
+                    .map(found -> wordings.of(new TermsId(id, version), found).title());
+        } catch (OperationRejectedException fault) {
+            return Optional.empty();
+        }
+    }
+
+    Wordings wordings() {
+        return wordings;
+    }
+
+    AgreementRow row(Hash id) {
+        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.refusal("NoAgreement"));
+    }
+
+    Optional<TermsVersion> version(Hash id, int version) {
+        return organisation.kit().query(new TermsOf(id, version));
+    }
+
+    List<TermsId> versionsOf(Party party, String condition) {
+        return organisation
+                .kit()
+                .lists()
+                .select(
+                        VERSIONS_OF_PARTY + condition + " order by agreement, version",
+                        row -> new TermsId(Hash.fromHex(row.getString(1)), row.getInt(2)),
+                        party.name(),
+                        party.name(),
+                        party.name());
+    }
+}
