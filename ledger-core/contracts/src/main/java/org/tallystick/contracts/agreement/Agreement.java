@@ -1,5 +1,6 @@
 package org.tallystick.contracts.agreement;
 
+import java.time.Instant;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.Hash;
 
@@ -36,9 +37,9 @@ public final class Agreement extends CareRecords {
         labels("nl", AgreementDutch.LABELS);
         AgreementTables tables = makeTables();
         Signatories signatories = new Signatories(tables);
-        CareRules care = new CareRules();
+        CareRules care = makeCareRules(tables);
         BookRules books = new BookRules();
-        WorkBook works = new WorkBook(tables, care);
+        WorkBook works = new WorkBook(tables);
         InvoiceRules invoices = new InvoiceRules(tables, works, books);
         registerParties(new PartyRules(tables));
         registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
@@ -90,6 +91,21 @@ public final class Agreement extends CareRecords {
         act(RejectLines.class, silence::rejectLines);
         act(AnnounceSilence.class, silence::announce);
         act(AcceptBySilence.class, silence::accept);
+    }
+
+    private CareRules makeCareRules(AgreementTables tables) {
+        CareRules care = new CareRules(
+                tables,
+                lookup("cases", CareKey.class, CaseRow.class),
+                lookup("words", CareKey.class, Hash.class),
+                lookup("notices", CareKey.class, Instant.class));
+        act(FileConsents.class, care::fileConsents);
+        act(FileWord.class, care::fileWord);
+        act(FileNotice.class, care::fileNotice);
+        query(CaseOf.class, care::standingOf);
+        query(MidwifeOf.class, (of, state) -> care.words().get(state, of.word()));
+        query(NoticeAge.class, care::ageOf);
+        return care;
     }
 
     private void registerLookups(AgreementTables tables) {

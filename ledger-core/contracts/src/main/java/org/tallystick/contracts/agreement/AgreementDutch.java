@@ -86,6 +86,34 @@ final class AgreementDutch {
             TimeStopped = Duur van stops
             InvoiceOf = Factuur
 
+            FileConsents = Leg toestemmingen van moeders vast.
+            FileWord = {signed.signer} tekende als verloskundige.
+            FileNotice = Noteer een hash voor {notice.supplier}.
+            CareConsent = Mijn dossier {careCase} mag naar {recipient}; mijn antwoorden zijn {log}.
+            MidwifeWord = Ik geef de extra uren van {word.id}.
+            TooFewCases = Zorg wordt voor minstens {minimum} nieuwe dossiers samen gedeclareerd.
+            NoMothersConsent = Een moeder gaf geen toestemming voor deze verzekeraar.
+            CaseBilled = Een dossier is al gedeclareerd.
+            CreditCareWhole = Zorg wordt als geheel gecrediteerd. Verbeter liever het dossier.
+            CaseOf = Zorgdossier
+            MidwifeOf = Verloskundige
+            NoticeAge = Leeftijd van een herinnering
+            fileConsents = toestemmingen vastleggen
+            fileNotice = hash noteren
+            fileWord = verklaring vastleggen
+            id = kenmerk
+            minimum = minimum
+            careCase = dossier
+            recipient = ontvanger
+            log = logboek
+            word = verklaring
+            mother = moeder
+            billings = declaraties
+            last = laatste
+            standing = geldend
+            words = verklaringen
+            notices = herinneringen
+
             VatCategory.S = belast
             VatCategory.Z = nultarief
             VatCategory.E = vrijgesteld

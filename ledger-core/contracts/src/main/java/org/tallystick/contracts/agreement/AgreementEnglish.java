@@ -85,6 +85,19 @@ final class AgreementEnglish {
             TimeStopped = Time stopped
             InvoiceOf = Invoice
 
+            FileConsents = File the consents of mothers.
+            FileWord = {signed.signer} signed as midwife.
+            FileNotice = Note a hash for {notice.supplier}.
+            CareConsent = My case {careCase} may go to {recipient}; my answers are {log}.
+            MidwifeWord = I give the extra hours of {word.id}.
+            TooFewCases = Care is billed for at least {minimum} new cases together.
+            NoMothersConsent = A mother has not consented to this insurer.
+            CaseBilled = A case has been billed already.
+            CreditCareWhole = Care is credited as a whole. Correct the case instead.
+            CaseOf = Case of care
+            MidwifeOf = Midwife
+            NoticeAge = Age of a notice
+
             VatCategory.S = taxed
             VatCategory.Z = zero rated
             VatCategory.E = exempt

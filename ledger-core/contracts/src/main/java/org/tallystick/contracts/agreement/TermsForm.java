@@ -29,7 +29,6 @@ final class TermsForm {
     private static final int LAST_YEAR = 2199;
     private static final int MAX_YEARS = 20;
     private static final int MAX_DAYS = 366;
-    private static final int MAX_CASES = 50;
     private static final int MAX_RATE_IN_EUROS = 10_000_000;
     private static final int MAX_INDEXING_PERCENT = 25;
     private static final int MAX_VAT_PERCENT = 100;
@@ -47,6 +46,8 @@ final class TermsForm {
             return Optional.of(new WrongPrices());
         } else if (!isPossible(terms.vat())) {
             return Optional.of(new WrongVat());
+        } else if (terms.minCases() > 0 && terms.minCases() < Agreement.MIN_CASES) {
+            return Optional.of(new CareRecords.TooFewCases(Agreement.MIN_CASES));
         }
         boolean canSupplierSign = terms.supplier().isOutside() || hasMandate(terms.supplierMandates());
         return canSupplierSign && hasMandate(terms.clientMandates()) ? Optional.empty() : Optional.of(new NoMandates());
@@ -86,7 +87,7 @@ final class TermsForm {
                 && !terms.maximum().isZero()
                 && isAtMost(terms.maximum(), MAX_TOTAL)
                 && terms.minCases() >= 0
-                && terms.minCases() <= MAX_CASES;
+                && terms.minCases() <= Agreement.MAX_CASES;
     }
 
     private static boolean hasIndexing(AgreementTerms terms) {

@@ -170,7 +170,7 @@ public abstract class TermsRecords extends RecordContract {
      * @param supplierMandates ignored for an outside supplier
      * @param cutOffDays how long after 31 December the supplier can still approve work of that year
      * @param billAtOnce false to bill after the period
-     * @param minCases 0, or for care the least number of cases in one statement
+     * @param minCases 0, or for care the least number of new cases in one statement: 3 to 50
      * @param wording a salted commitment to all words, which the parties keep beside the ledger
      */
     public record AgreementTerms(

@@ -32,7 +32,7 @@ import org.tallystick.model.Hash;
  * The only writer of statements. Each row has a share in the totals of its agreement and its year, and in two counters. A change
  * replaces the old share by the new one, so these always equal the sums over the rows.
  */
-record WorkBook(AgreementTables tables, CareRules care) {
+record WorkBook(AgreementTables tables) {
     /** The most open statements and credits of one supplier under one agreement. An amendment must outdate them in one call. */
     static final int MAX_OPEN = 200;
 
@@ -84,9 +84,6 @@ record WorkBook(AgreementTables tables, CareRules care) {
         }
         if (silentCents(before) != silentCents(after)) {
             tables.add(context, AgreementHashes.silentCents(after.entry()), silentCents(after) - silentCents(before));
-        }
-        if (holdsPlace(before) && !holdsPlace(after) && !after.entry().isCredit()) {
-            care.release(context, id, after.entry());
         }
         return after;
     }

@@ -114,6 +114,7 @@ record WorkRules(
                 && original.period().equals(entry.period());
         require(billed.state() == WorkState.BILLED && !original.isCredit() && isSame, new NotBilled());
         require(entry.cases().isEmpty(), new WrongItems());
+        CareRules.requireWhole(entry, original);
         return Optional.of(billed);
     }
 
