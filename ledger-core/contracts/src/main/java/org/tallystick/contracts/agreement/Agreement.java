@@ -38,7 +38,8 @@ public final class Agreement extends CareRecords {
         AgreementTables tables = makeTables();
         Signatories signatories = new Signatories(tables);
         CareRules care = makeCareRules(tables);
-        BookRules books = new BookRules();
+        BookTables bookTables = makeBookTables(tables);
+        BookRules books = new BookRules(bookTables);
         WorkBook works = new WorkBook(tables);
         InvoiceRules invoices = new InvoiceRules(tables, works, books);
         registerParties(new PartyRules(tables));
@@ -47,6 +48,7 @@ public final class Agreement extends CareRecords {
         act(IssueInvoice.class, invoices::issue);
         query(ErrandsOf.class, new Errands(tables)::due);
         registerLookups(tables);
+        registerBooks(bookTables, books, new SettlementRules(bookTables));
     }
 
     /** The order of the tables is part of the encoding. */
@@ -65,6 +67,34 @@ public final class Agreement extends CareRecords {
                 lookup("places", Hash.class, AgreementTables.WorkPlace.class),
                 lookup("invoices", InvoiceId.class, InvoiceRow.class),
                 lookup("counters", Hash.class, Long.class));
+    }
+
+    private BookTables makeBookTables(AgreementTables tables) {
+        return new BookTables(
+                tables,
+                lookup("dues", InvoiceId.class, InvoiceDues.class),
+                lookup("settlements", Long.class, SettlementRow.class),
+                lookup("postings", PostingId.class, BookPosting.class),
+                lookup("aside", PostingId.class, Boolean.class),
+                lookup("books", Party.class, BookProgress.class),
+                lookup("payments", Hash.class, NotePayment.class));
+    }
+
+    private void registerBooks(BookTables tables, BookRules books, SettlementRules settlements) {
+        act(NoteBooked.class, books::noteBooked);
+        act(NoteDelivery.class, books::noteDelivery);
+        act(AccrueYear.class, books::accrue);
+        act(SettleInvoices.class, settlements::settle);
+        act(DeclineNetting.class, settlements::decline);
+        act(NotePayment.class, settlements::notePayment);
+        act(UndoPayment.class, settlements::undoPayment);
+        query(DuesOf.class, (of, state) -> tables.dues().get(state, of.invoice()));
+        query(SettlementOf.class, (of, state) -> tables.settlements().get(state, of.settlement()));
+        query(PostingOf.class, (of, state) -> tables.postings().get(state, new PostingId(of.party(), of.number())));
+        query(BooksOf.class, (of, state) -> tables.progress(state, of.party()));
+        query(
+                MarkedPayment.class,
+                (of, state) -> tables.payments().get(state, BookTables.paymentKey(of.party(), of.mark())));
     }
 
     private void registerParties(PartyRules parties) {

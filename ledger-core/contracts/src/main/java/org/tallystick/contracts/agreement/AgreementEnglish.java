@@ -20,6 +20,13 @@ final class AgreementEnglish {
             AnnounceSilence = Notice: silence will accept {works}.
             AcceptBySilence = Accept {works} by silence.
             IssueInvoice = Bill {period} of {agreement}.
+            NoteBooked = {party.name} has booked {invoices}.
+            NoteDelivery = {party.name} has handled its entries up to {number}.
+            AccrueYear = Accrue the unbilled work of {year} under {agreement}.
+            SettleInvoices = {by.name} signs that {plan.payer.name} pays {plan.amount} to {plan.payee.name}.
+            DeclineNetting = {by.name} drops netting {settlement}.
+            NotePayment = {party.name} notes a payment of {amount}.
+            UndoPayment = {party.name} takes back {amount} that it noted as paid. A transfer is ordered again.
 
             SupplierWord = {act}
             WorkList = I have prepared {entries}
@@ -72,6 +79,9 @@ final class AgreementEnglish {
             NotBilled = Only a billed statement can be credited.
             AboveBilled = This credits more than is left of the line.
             NothingToBill = No accepted work waits for an invoice.
+            PaidAlready = This is already paid, or part of another payment.
+            WrongSum = The amount does not fit what is open.
+            CreditLeftOut = A credit note must be deducted. Prepare the payment again.
 
             PartyOf = Party
             ProfileOf = Particulars
@@ -84,6 +94,11 @@ final class AgreementEnglish {
             ErrandsOf = Due calls
             TimeStopped = Time stopped
             InvoiceOf = Invoice
+            DuesOf = Payment of an invoice
+            SettlementOf = Settlement
+            PostingOf = Entry
+            BooksOf = Delivery
+            MarkedPayment = Payment
 
             FileConsents = File the consents of mothers.
             FileWord = {signed.signer} signed as midwife.

@@ -1,5 +1,6 @@
 package org.tallystick.contracts.agreement;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -11,9 +12,13 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.Unit;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
 
-/** The records of {@link Agreement} for invoices and credit notes. */
+/** The records of {@link Agreement} for invoices and credit notes, and for booking and paying them. */
 public abstract class InvoiceRecords extends WorkRecords {
+    /** The most invoices and credit notes of one settlement. */
+    public static final int MAX_SETTLED = 100;
+
     InvoiceRecords(String id, int version) {
         super(id, version);
     }
@@ -66,4 +71,198 @@ public abstract class InvoiceRecords extends WorkRecords {
 
     /** No accepted statement of this period and version waits for an invoice. */
     public record NothingToBill() implements Reason {}
+
+    /** What one side says of an invoice: whether it is in its books, and how much it has paid or received. */
+    public record BookWord(boolean booked, @Unit(CENTS) Amount paid) {}
+
+    /**
+     * A row of the table {@code dues}: what has become of an invoice or a credit note.
+     *
+     * @param settlement the one that it is part of, for good; 0 for none. A side's word has it paid when all of that is
+     * @param supplierWord an outside supplier gives none
+     */
+    public record InvoiceDues(
+            Party client,
+            Hash agreement,
+            YearMonth period,
+            LocalDate payBy,
+            Optional<InvoiceId> credits,
+            @Unit(CENTS) Amount gross,
+            long settlement,
+            BookWord clientWord,
+            BookWord supplierWord) {
+        /** The word of one of its two parties. */
+        public BookWord wordOf(Party party) {
+            return party.equals(client) ? clientWord : supplierWord;
+        }
+
+        /** What it brings one of its two parties, in cents; negative if that party owes it. */
+        public long centsFor(Party party) {
+            return party.equals(client) == credits.isPresent() ? gross.units() : -gross.units();
+        }
+
+        /** Whether a party can put it into a settlement: it is in none, and neither that party nor the creditor knows of a payment. */
+        public boolean isOpenFor(Party party) {
+            BookWord ofCreditor = credits.isPresent() ? clientWord : supplierWord;
+            return settlement == 0
+                    && wordOf(party).paid().isZero()
+                    && ofCreditor.paid().isZero();
+        }
+    }
+
+    /**
+     * One transfer that settles invoices and credit notes between two parties.
+     *
+     * @param amount what the payer owes on balance; zero needs no transfer
+     * @param profile the version of the payee's particulars whose account gets it
+     * @param netting whether both parties sign. Only then can it have invoices of the payer
+     */
+    public record SettlementPlan(
+            Party payer,
+            Party payee,
+            @MaxItems(MAX_SETTLED) List<InvoiceId> invoices,
+            @Unit(CENTS) Amount amount,
+            int profile,
+            boolean netting) {
+        /** Copies the list. */
+        public SettlementPlan {
+            invoices = List.copyOf(invoices);
+        }
+
+        /** The other of its two parties. */
+        public Party otherThan(Party party) {
+            return party.equals(payer) ? payee : payer;
+        }
+    }
+
+    /**
+     * A row of the table {@code settlements}, which count from 1.
+     *
+     * @param by the party that has ordered or proposed it
+     * @param order the one that has last asked for its transfer. All of a payer with the same order make one payment file
+     * @param attempt counts those orders from 1
+     * @param paid by the payer's word
+     * @param received by the payee's word
+     */
+    public record SettlementRow(
+            SettlementPlan plan,
+            Party by,
+            TermsState state,
+            Hash order,
+            int attempt,
+            Instant at,
+            @Unit(CENTS) Amount paid,
+            @Unit(CENTS) Amount received) {
+        /** What one of its parties says has moved. */
+        public Amount wordOf(Party party) {
+            return party.equals(plan.payer()) ? paid : received;
+        }
+    }
+
+    /** What an entry for the books is about. */
+    public enum PostingKind {
+        INVOICE,
+        ACCRUAL,
+        SETTLEMENT,
+        PAYMENT
+    }
+
+    /** The key of the table {@code postings}. A member's entries count from 1 without a gap. */
+    public record PostingId(Party party, long number) {}
+
+    /**
+     * An entry for a member's financial system.
+     *
+     * @param invoice of an invoice, and of a payment outside a settlement
+     * @param settlement of a settlement and its payments; else 0
+     * @param terms of an accrual
+     * @param cents what it brings the member; negative for what it owes or has paid
+     * @param year in which it is booked. Work counts in its own year if it is billed by the cut-off
+     */
+    public record BookPosting(
+            PostingKind kind,
+            Optional<InvoiceId> invoice,
+            long settlement,
+            Optional<TermsId> terms,
+            long cents,
+            LocalDate day,
+            int year) {}
+
+    /** A row of the table {@code books}: a member's last entry, the last that is delivered or set aside, and how many are set aside. */
+    public record BookProgress(long last, long handled, long aside) {}
+
+    /** A member's clerk notes that invoices or credit notes are in its books. Harmless to repeat. */
+    public record NoteBooked(
+            Party party, @MaxItems(MAX_SETTLED) List<InvoiceId> invoices) implements Call<Void> {}
+
+    /**
+     * A member's clerk notes money that it has paid or received. It is also a row of the table {@code payments}.
+     *
+     * @param invoice that is paid; for a settlement any of its invoices
+     * @param settlement of that invoice; 0 for none
+     * @param mark of the bank's entry or the report; a member uses each once
+     * @param booked whether the financial system has reported it, and so needs no entry
+     */
+    public record NotePayment(
+            Party party,
+            InvoiceId invoice,
+            long settlement,
+            @Unit(CENTS) Amount amount,
+            LocalDate day,
+            Hash mark,
+            boolean booked)
+            implements Call<Void> {}
+
+    /**
+     * A member's order takes back all that it has noted as paid or received. For the payer of a settlement it also orders the
+     * transfer again, which is refused while the payee says that it has received any of it.
+     *
+     * @param amount exactly what was noted; zero for a transfer that never left
+     * @param attempt of the settlement so far; else 0
+     * @param profile the payee's present particulars, for a new transfer; else ignored
+     */
+    public record UndoPayment(
+            Party party, InvoiceId invoice, @Unit(CENTS) Amount amount, int attempt, int profile)
+            implements Call<Void> {}
+
+    /**
+     * A member's order settles invoices. The payer alone orders a plain payment. A netting is proposed by either party, and holds
+     * no invoice until the other signs the same plan.
+     *
+     * @param settlement the proposal to sign; 0 for a new one
+     */
+    public record SettleInvoices(Party by, long settlement, SettlementPlan plan) implements Call<Void> {}
+
+    /** The clerk or an order of either party ends a proposed netting. */
+    public record DeclineNetting(Party by, long settlement) implements Call<Void> {}
+
+    /** After a year's cut-off, any account has its approved and unbilled work accrued. Harmless to repeat. */
+    public record AccrueYear(Hash agreement, int year) implements Call<Void> {}
+
+    /** A member's clerk notes that all its entries up to one are handled, and whether that one is set aside. */
+    public record NoteDelivery(Party party, long number, boolean aside) implements Call<Void> {}
+
+    /** What has become of an invoice or a credit note. */
+    public record DuesOf(InvoiceId invoice) implements Query<Optional<InvoiceDues>> {}
+
+    /** A settlement. */
+    public record SettlementOf(long settlement) implements Query<Optional<SettlementRow>> {}
+
+    /** An entry. */
+    public record PostingOf(Party party, long number) implements Query<Optional<BookPosting>> {}
+
+    /** How far a member's entries are. */
+    public record BooksOf(Party party) implements Query<BookProgress> {}
+
+    /** The payment that a member has noted under a mark. */
+    public record MarkedPayment(Party party, Hash mark) implements Query<Optional<NotePayment>> {}
+
+    /** An invoice is in a settlement or has a payment, a mark was used, or the payee has received a transfer. */
+    public record PaidAlready() implements Reason {}
+
+    /** A payment is zero or above what is open, or a settlement's amount is not the balance of its invoices. */
+    public record WrongSum() implements Reason {}
+
+    /** A settlement has an invoice without its open credit notes. */
+    public record CreditLeftOut() implements Reason {}
 }
