@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Dossiers.Kind;
@@ -80,6 +81,9 @@ public abstract class Application implements NodeApplication {
 
         /** Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. */
         void every(Duration pause, Consumer<Clerk> task);
+
+        /** Adds English sentences, each with its remedy, to the node's health. Asked often and on any thread; must not block. */
+        void warnings(Supplier<List<String>> source);
 
         /** Closes something when the node closes, after all handlers have ended. */
         void onClose(AutoCloseable resource);

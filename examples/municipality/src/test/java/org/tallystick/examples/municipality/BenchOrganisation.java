@@ -137,6 +137,11 @@ public final class BenchOrganisation {
         return service.clerk();
     }
 
+    /** The warnings of its application. */
+    public List<String> health() {
+        return service.health();
+    }
+
     /** Runs each repeated task of its service once. */
     public void runTasks() {
         service.runTasks();

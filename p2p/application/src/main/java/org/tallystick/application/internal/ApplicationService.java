@@ -174,7 +174,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
         Stream<String> building = kit.indexes().stream()
                 .filter(index -> index.behind() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
-        return Stream.concat(chores.stream().flatMap(chore -> chore.warning().stream()), building)
+        Stream<String> failing = chores.stream().flatMap(chore -> chore.warning().stream());
+        return Stream.concat(Stream.concat(failing, building), blueprint.presentWarnings().stream())
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
@@ -46,6 +47,7 @@ final class Blueprint implements Application.Definition {
     private final Set<String> orderRoles = new TreeSet<>();
     private final List<Repeated> tasks = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
+    private final List<Supplier<List<String>>> warningSources = new ArrayList<>();
     private final List<Access> regulars = new ArrayList<>();
     private final Set<String> kinds = new TreeSet<>();
     private final List<Department> departments = new ArrayList<>();
@@ -162,6 +164,16 @@ final class Blueprint implements Application.Definition {
             throw new IllegalArgumentException("a task needs a pause of at least a millisecond");
         }
         tasks.add(new Repeated(pause, task));
+    }
+
+    @Override
+    public void warnings(Supplier<List<String>> source) {
+        requireOpen();
+        warningSources.add(source);
+    }
+
+    List<String> presentWarnings() {
+        return warningSources.stream().flatMap(source -> source.get().stream()).toList();
     }
 
     @Override

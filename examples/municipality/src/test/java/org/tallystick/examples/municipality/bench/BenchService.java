@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
@@ -37,6 +38,7 @@ public final class BenchService implements Application.Definition {
     private final Map<Class<?>, Kind<?>> kinds = new HashMap<>();
     private final Map<String, OrderKind> orderKinds = new HashMap<>();
     private final List<Consumer<Clerk>> tasks = new ArrayList<>();
+    private final List<Supplier<List<String>>> warningSources = new ArrayList<>();
 
     private record Served(Access access, Handler<Object, WriteRequest, Object> handler) {}
 
@@ -155,6 +157,16 @@ public final class BenchService implements Application.Definition {
     @Override
     public void every(Duration pause, Consumer<Clerk> task) {
         tasks.add(task);
+    }
+
+    @Override
+    public void warnings(Supplier<List<String>> source) {
+        warningSources.add(source);
+    }
+
+    /** What the node's health would say. */
+    public List<String> health() {
+        return warningSources.stream().flatMap(source -> source.get().stream()).toList();
     }
 
     @Override
