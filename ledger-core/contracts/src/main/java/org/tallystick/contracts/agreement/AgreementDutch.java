@@ -246,7 +246,6 @@ final class AgreementDutch {
             items = posten
             key = sleutel
             kind = soort
-            last = laatste
             lastDay = laatste dag
             leaving = vertrekt
             left = over
