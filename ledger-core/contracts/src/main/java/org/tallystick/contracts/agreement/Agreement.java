@@ -46,6 +46,7 @@ public final class Agreement extends CareRecords {
         registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
         registerWork(new WorkRules(tables, signatories, works, invoices, care), new SilenceRules(tables, works));
         act(IssueInvoice.class, invoices::issue);
+        query(InvoiceEvidence.class, invoices::evidence);
         query(ErrandsOf.class, new Errands(tables)::due);
         registerLookups(tables);
         registerBooks(bookTables, books, new SettlementRules(bookTables));

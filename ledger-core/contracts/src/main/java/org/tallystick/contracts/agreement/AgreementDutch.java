@@ -95,6 +95,7 @@ final class AgreementDutch {
             ErrandsOf = Te doen
             TimeStopped = Duur van stops
             InvoiceOf = Factuur
+            InvoiceEvidence = Bewijs van een factuur
             DuesOf = Betaling van een factuur
             SettlementOf = Afrekening
             PostingOf = Journaalpost

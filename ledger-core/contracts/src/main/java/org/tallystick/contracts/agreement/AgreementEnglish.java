@@ -94,6 +94,7 @@ final class AgreementEnglish {
             ErrandsOf = Due calls
             TimeStopped = Time stopped
             InvoiceOf = Invoice
+            InvoiceEvidence = Evidence for an invoice
             DuesOf = Payment of an invoice
             SettlementOf = Settlement
             PostingOf = Entry

@@ -66,6 +66,12 @@ public abstract class InvoiceRecords extends WorkRecords {
     /** An invoice or a credit note. */
     public record InvoiceOf(InvoiceId invoice) implements Query<Optional<InvoiceRow>> {}
 
+    /**
+     * Whether an invoice exists. The answer also reads its terms and both parties' particulars, so one proof of it shows who has
+     * agreed to what.
+     */
+    public record InvoiceEvidence(InvoiceId invoice) implements Query<Boolean> {}
+
     /** An invoice or a credit note was made. */
     public record InvoiceIssued(InvoiceId invoice, Party client) implements Event {}
 

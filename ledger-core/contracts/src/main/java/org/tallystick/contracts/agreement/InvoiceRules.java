@@ -14,12 +14,15 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.agreement.InvoiceRecords.BilledWork;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceEvidence;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceIssued;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
 import org.tallystick.contracts.agreement.InvoiceRecords.NothingToBill;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileId;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
 import org.tallystick.contracts.agreement.WorkRecords.PricedItem;
@@ -68,6 +71,25 @@ record InvoiceRules(AgreementTables tables, WorkBook works, BookRules books) {
                 .decided(Optional.of(person), context.timestamp())
                 .billedOn(note);
         put(context, note, List.of(works.write(context, id, billed)), lowered.invoice());
+    }
+
+    /** A proof has every row that is read here. */
+    boolean evidence(InvoiceEvidence query, StateReader state) {
+        InvoiceId id = query.invoice();
+        Optional<InvoiceRow> found = tables.invoices().get(state, id);
+        if (found.isEmpty()) {
+            return false;
+        }
+        InvoiceRow row = found.get();
+        return tables.versions()
+                        .get(state, new TermsId(row.agreement(), row.version()))
+                        .isPresent()
+                && tables.profiles()
+                        .get(state, new ProfileId(id.supplier(), row.supplierProfile()))
+                        .isPresent()
+                && tables.profiles()
+                        .get(state, new ProfileId(row.client(), row.clientProfile()))
+                        .isPresent();
     }
 
     private InvoiceId nextId(CallContext context, Party supplier) {

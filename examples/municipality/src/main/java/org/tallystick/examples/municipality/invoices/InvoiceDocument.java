@@ -90,8 +90,10 @@ public record InvoiceDocument(
      * @param unit a code of UN/ECE Recommendation 20, such as {@code HUR}
      * @param hundredths the quantity
      * @param price of one unit
+     * @param rounding what the amount has more than quantity times price. It is a cent or none, and only in a credit note: all
+     *     credits of a line must add up to what was billed
      */
-    public record Item(String name, String unit, long hundredths, long price, long amount) {}
+    public record Item(String name, String unit, long hundredths, long price, long rounding, long amount) {}
 
     /** Whether this document lowers a debt. */
     public boolean isCreditNote() {

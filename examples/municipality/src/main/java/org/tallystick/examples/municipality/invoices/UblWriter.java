@@ -190,6 +190,13 @@ public final class UblWriter {
             xml.text(quantity, "unitCode", item.unit(), decimal(item.hundredths()));
             amount("cbc:LineExtensionAmount", item.amount());
             xml.text("cbc:AccountingCost", document.references().booking());
+            if (item.rounding() != 0) {
+                xml.group("cac:AllowanceCharge", () -> {
+                    xml.text("cbc:ChargeIndicator", Boolean.toString(item.rounding() > 0));
+                    xml.text("cbc:AllowanceChargeReason", "Afronding");
+                    amount("cbc:Amount", Math.abs(item.rounding()));
+                });
+            }
             xml.group("cac:Item", () -> {
                 xml.text("cbc:Name", orElse(item.name(), "Regel " + number));
                 category("cac:ClassifiedTaxCategory", "");

@@ -34,7 +34,8 @@ public final class SampleInvoices {
     private static final Dates DATES = new Dates(
             LocalDate.of(2031, 4, 2), LocalDate.of(2031, 5, 2), LocalDate.of(2031, 3, 1), LocalDate.of(2031, 3, 31));
     private static final List<Item> LINES = List.of(
-            new Item("Beleidsadviseur", "HUR", 3_725, 8_733, 325_304), new Item("Reizen", "KMT", 13_150, 23, 3_025));
+            new Item("Beleidsadviseur", "HUR", 3_725, 8_733, 0, 325_304),
+            new Item("Reizen", "KMT", 13_150, 23, 0, 3_025));
     private static final long NET = 328_329;
 
     private SampleInvoices() {}

@@ -1,0 +1,86 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.DownloadInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceFile;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceList;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceView;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListedInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ProveInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowYearEnd;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.YearCutOff;
+import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
+import org.tallystick.model.Hash;
+
+/** Does what the pages for invoices do, as an organisation's budget holder. Safe for use by several threads; methods block. */
+public final class InvoiceDesk {
+    private final MadeUpOrganisation organisation;
+
+    /** Holds no state. */
+    public InvoiceDesk(MadeUpOrganisation organisation) {
+        this.organisation = organisation;
+    }
+
+    /** The invoices and credit notes that the organisation has sent or got, in all years. */
+    public List<ListedInvoice> all() {
+        return list(Optional.empty(), Optional.empty()).years().stream()
+                .flatMap(year -> list(Optional.of(year), Optional.empty()).invoices().stream())
+                .toList();
+    }
+
+    /** Those of one agreement, the newest first. */
+    public List<ListedInvoice> of(Hash agreement) {
+        return list(Optional.empty(), Optional.of(agreement)).invoices();
+    }
+
+    /** Waits until an agreement has at least a number of invoices and credit notes, and returns them, the newest first. */
+    public List<ListedInvoice> await(Hash agreement, int count) {
+        Patience.await(
+                count + " invoices at " + organisation.id(), () -> of(agreement).size() >= count);
+        return of(agreement);
+    }
+
+    /** An invoice as its page shows it. */
+    public InvoiceView show(InvoiceId id) {
+        return reader().call(new ShowInvoice(id));
+    }
+
+    /** Its UBL as Peppol BIS 3. */
+    public byte[] xml(InvoiceId id) {
+        return bytesOf(reader().call(new DownloadInvoice(id, Profile.PEPPOL)));
+    }
+
+    /** Its proof. */
+    public byte[] proof(InvoiceId id) {
+        return bytesOf(reader().call(new ProveInvoice(id, 0)));
+    }
+
+    /** The cut-off of a year. */
+    public YearCutOff yearEnd(int year) {
+        return reader().call(new ShowYearEnd(Optional.of(year)));
+    }
+
+    private InvoiceList list(Optional<Integer> year, Optional<Hash> agreement) {
+        return reader().call(new ListInvoices(year, agreement, /* onlyOverdue= */ false));
+    }
+
+    private ApplicationClient reader() {
+        return organisation.budgetHolder(0);
+    }
+
+    private static byte[] bytesOf(InvoiceFile file) {
+        try (InputStream content = file.content().open()) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.tallystick.examples.municipality.invoices;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.contracts.agreement.InvoiceRecords.BilledWork;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.invoices.InvoiceBook.InvoiceEntry;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceList;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceProgress;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceView;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListedInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.WorkAcceptance;
+
+/** What the pages show of a party's invoices. Safe for use by several threads; methods block. */
+record InvoiceViews(Organisation organisation, Invoices invoices) {
+    InvoiceList list(Party party, ListInvoices asked) {
+        List<InvoiceEntry> all = new InvoiceBook(organisation).of(party);
+        List<Integer> years =
+                all.stream().map(entry -> entry.id().year()).distinct().sorted().toList();
+        int latest = years.isEmpty() ? organisation.today().getYear() : years.get(years.size() - 1);
+        int year = asked.year().orElse(latest);
+        boolean isFiltered = asked.onlyOverdue() || asked.agreement().isPresent();
+
+        Map<TermsId, String> titles = new HashMap<>();
+        Map<Party, String> names = new HashMap<>();
+        List<ListedInvoice> listed = all.stream()
+                .filter(entry -> isFiltered || entry.id().year() == year)
+                .filter(entry -> !asked.onlyOverdue() || entry.progress() == InvoiceProgress.OVERDUE)
+                .filter(entry ->
+                        asked.agreement().map(entry.terms().agreement()::equals).orElse(true))
+                .map(entry -> listed(party, entry, titles, names))
+                .toList();
+        return new InvoiceList(year, years, listed);
+    }
+
+    private ListedInvoice listed(
+            Party party, InvoiceEntry entry, Map<TermsId, String> titles, Map<Party, String> names) {
+        Agreements agreements = invoices.agreements();
+        boolean isSent = entry.id().supplier().equals(party);
+        return new ListedInvoice(
+                entry.id(),
+                entry.credits().isPresent(),
+                isSent,
+                entry.terms().agreement(),
+                titles.computeIfAbsent(
+                        entry.terms(),
+                        id -> agreements.titleOf(id.agreement(), id.version()).orElse("")),
+                names.computeIfAbsent(isSent ? entry.client() : entry.id().supplier(), agreements.directory()::nameOf),
+                entry.issued(),
+                entry.firstDay(),
+                entry.lastDay(),
+                entry.net(),
+                entry.gross(),
+                entry.progress());
+    }
+
+    InvoiceView show(Party party, InvoiceId id) {
+        InvoiceRow row = invoices.getFor(party, id);
+        List<InvoiceEntry> all = new InvoiceBook(organisation).of(party);
+        return new InvoiceView(
+                invoices.document(id),
+                row.agreement(),
+                all.stream()
+                        .filter(entry -> entry.id().equals(id))
+                        .map(InvoiceEntry::progress)
+                        .findFirst()
+                        .orElseThrow(),
+                row.credits(),
+                all.stream()
+                        .filter(entry -> entry.credits().equals(Optional.of(id)))
+                        .map(InvoiceEntry::id)
+                        .toList(),
+                row.works().stream().map(InvoiceViews::acceptance).toList());
+    }
+
+    private static WorkAcceptance acceptance(BilledWork work) {
+        WorkTrail trail = work.trail();
+        return new WorkAcceptance(
+                work.work(),
+                work.priced().stream().mapToLong(item -> item.amount().units()).sum(),
+                trail.approver().orElseThrow().at(),
+                trail.decided().orElseThrow(),
+                trail.decider().isPresent() ? Optional.empty() : trail.noticed());
+    }
+}

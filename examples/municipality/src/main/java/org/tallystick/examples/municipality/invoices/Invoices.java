@@ -1,0 +1,99 @@
+package org.tallystick.examples.municipality.invoices;
+
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceEvidence;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
+
+/**
+ * The invoices and credit notes to which this node's organisation is a party. Safe for use by several threads; methods block, and
+ * refuse the operation with {@code NoInvoice} for any other id.
+ */
+public final class Invoices {
+    private final Organisation organisation;
+    private final Agreements agreements;
+
+    /** Does not block. It caches the words of agreements, so a part makes one and keeps it. */
+    public Invoices(Organisation organisation) {
+        this.organisation = organisation;
+        this.agreements = new Agreements(organisation);
+    }
+
+    /** A name for its files, without an ending, such as {@code delft-2027-00012}. */
+    public static String fileName(InvoiceId id) {
+        return id.supplier().name().replaceAll("[^A-Za-z0-9-]", "_") + "-" + id.printed();
+    }
+
+    /** What the ledger has. */
+    public InvoiceRow get(InvoiceId id) {
+        return getFor(organisation.party(), id);
+    }
+
+    /** The same for a caller's party, which must be its supplier or its client. */
+    public InvoiceRow getFor(Party party, InvoiceId id) {
+        return organisation
+                .kit()
+                .query(new InvoiceOf(id))
+                .filter(row -> id.supplier().equals(party) || row.client().equals(party))
+                .orElseThrow(() -> Operation.refusal("NoInvoice"));
+    }
+
+    /** All that it says, from the versions of terms and particulars that it names. So it never changes. */
+    public InvoiceDocument document(InvoiceId id) {
+        InvoiceRow row = get(id);
+        PartyDirectory parties = agreements.directory();
+        return new InvoiceSources(
+                        id,
+                        row,
+                        agreements.get(row.agreement(), row.version()).wording(),
+                        parties.get(id.supplier(), row.supplierProfile()),
+                        parties.get(row.client(), row.clientProfile()))
+                .document();
+    }
+
+    /** Its UBL as Peppol BIS 3. The bytes are the same at both parties' nodes, and for ever. */
+    public byte[] xml(InvoiceId id) {
+        return xml(id, Profile.PEPPOL);
+    }
+
+    /** The same under any profile. */
+    public byte[] xml(InvoiceId id, Profile profile) {
+        return UblWriter.write(document(id), profile);
+    }
+
+    /**
+     * A file for {@code tallystick check-proof}. It proves the invoice with the signers of each statement, the signed terms, and
+     * both parties' particulars. It is made at the newest block, so two files for one invoice differ.
+     */
+    public byte[] proof(InvoiceId id) {
+        return proof(id, 0);
+    }
+
+    /** The same for a reader that trusts a later epoch. */
+    byte[] proof(InvoiceId id, long sinceEpoch) {
+        get(id);
+        Ledger ledger = organisation.kit().ledger();
+        ContractCodec codec = ledger.state().codec(InvoiceEvidence.class);
+        ProofRequest request = ProofRequest.answer(codec.id(), codec.encode(new InvoiceEvidence(id)));
+        ProofResult result = ledger.prove(request.since(sinceEpoch)).join();
+        if (result instanceof ProofResult.Made made) {
+            return made.proof().toBytes().toArray();
+        }
+        throw new LedgerBusyException("the node cannot prove invoice " + id.printed() + " now: " + result);
+    }
+
+    Agreements agreements() {
+        return agreements;
+    }
+}

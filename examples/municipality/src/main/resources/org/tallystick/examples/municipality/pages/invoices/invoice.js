@@ -1,0 +1,123 @@
+// One invoice or credit note: the sheet, its files, and how both sides have accepted it.
+/** @import { Child } from '../../parts.js' */
+/** @import { Progress } from './parts.js' */
+/** @import { InvoiceId } from './paths.js' */
+/** @import { InvoiceDocument } from './sheet.js' */
+import {
+  actionButton,
+  card,
+  commas,
+  disclosure,
+  download,
+  el,
+  ensure,
+  explain,
+  fill,
+  formatMoment,
+  formatMoney,
+  fromBase64,
+  link,
+  note,
+  output,
+  pathInRole,
+  printBar,
+  read,
+  row,
+  table,
+} from '../kit/kit.js';
+import { progressBadge } from './parts.js';
+import { invoicePath, printedNumber } from './paths.js';
+import { checkProof } from './proof.js';
+import { invoiceSheet } from './sheet.js';
+import { t } from './texts.js';
+
+/** @typedef {{work: string, amount: number, approved: string, accepted: string, silenceSince?: string}} Acceptance */
+
+/**
+ * @typedef {object} InvoiceView
+ * @property {InvoiceDocument} document
+ * @property {string} agreement
+ * @property {Progress} progress
+ * @property {InvoiceId} [credits]
+ * @property {InvoiceId[]} creditNotes
+ * @property {Acceptance[]} works
+ */
+
+/**
+ * @param {Record<string, string>} parameters as `invoicePath` writes them
+ * @returns {Promise<Child>}
+ */
+export async function drawInvoice({ supplier, year, number }) {
+  ensure(Boolean(supplier) && [year, number].every((part) => /^\d{1,9}$/.test(part)), 'NoInvoice');
+  const id = { supplier: { name: supplier }, year: Number(year), number: Number(number) };
+  /** @type {InvoiceView} */
+  const view = await read('ShowInvoice', { invoice: id });
+  const failure = output();
+  /** @type {(text: string, operation: string, fields: object) => HTMLElement} */
+  const saveButton = (text, operation, fields) => {
+    const save = async () => {
+      const { name, content } = await read(operation, { invoice: id, ...fields });
+      download(name, fromBase64(content));
+      return null;
+    };
+    return actionButton(text, failure, save, false, (error) => note('bad', explain(error)));
+  };
+  const files = printBar(
+    saveButton(t('invoice.peppol'), 'DownloadInvoice', { profile: 'PEPPOL' }),
+    saveButton(t('invoice.nlcius'), 'DownloadInvoice', { profile: 'NLCIUS' }),
+    saveButton(t('invoice.proof'), 'ProveInvoice', { sinceEpoch: 0 }),
+  );
+  return [
+    files,
+    el('div.screen', failure, relations(view)),
+    invoiceSheet(view.document),
+    el('div.screen', proofCard(id, view)),
+  ];
+}
+
+/** @param {InvoiceView} view */
+function relations({ agreement, progress, credits, creditNotes }) {
+  /** @param {InvoiceId} id */
+  const linkTo = (id) => link(invoicePath(id), printedNumber(id));
+  return el(
+    'div.invoice-relations',
+    row(
+      progressBadge(progress, Boolean(credits)),
+      link(pathInRole('agreement', { id: agreement }), t('invoice.toAgreement')),
+      credits && el('span', t('sheet.credits'), ' ', linkTo(credits)),
+      creditNotes.length > 0 && el('span', t('invoice.creditedBy'), ' ', commas(creditNotes.map(linkTo))),
+    ),
+  );
+}
+
+/**
+ * @param {InvoiceId} id
+ * @param {InvoiceView} view
+ */
+function proofCard(id, view) {
+  const verdict = el('div', { role: 'status' }, el('p.soft', t('proof.checking')));
+  checkProof(id, view.document).then(
+    ({ signers, validators, height }) =>
+      fill(verdict, note('good', t('proof.holds', { signers: signers.length, validators, height }))),
+    (error) => fill(verdict, note('bad', t('proof.fails'), ' ', explain(error))),
+  );
+  const command = el('code.invoice-command', 'tallystick check-proof FILE.proof --genesis genesis.json');
+  return card(
+    t('proof.title'),
+    verdict,
+    acceptances(view.works),
+    disclosure(t('proof.outsider'), el('p', t('proof.outsiderSteps')), command, el('p', t('proof.outsiderReads'))),
+  );
+}
+
+/** @param {Acceptance[]} works */
+function acceptances(works) {
+  const headings = [t('proof.work'), t('sheet.amount'), t('proof.approved'), t('proof.accepted')];
+  const rows = works.map(({ work, amount, approved, accepted, silenceSince }, index) => [
+    link(pathInRole('statement', { id: work }), t('proof.workNumber', { place: index + 1 })),
+    formatMoney(amount),
+    formatMoment(approved),
+    silenceSince ? t('proof.bySilence', { accepted, noticed: silenceSince }) : formatMoment(accepted),
+  ]);
+  return table(t('proof.title'), headings, rows);
+}

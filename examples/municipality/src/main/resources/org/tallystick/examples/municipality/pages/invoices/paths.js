@@ -1,0 +1,21 @@
+import { pathInRole } from '../kit/kit.js';
+
+/** @typedef {{supplier: {name: string}, year: number, number: number}} InvoiceId */
+
+/**
+ * The path of an invoice or a credit note in the present role.
+ * @param {InvoiceId} id
+ * @returns {string}
+ */
+export function invoicePath({ supplier, year, number }) {
+  return pathInRole('invoice', { supplier: supplier.name, year, number });
+}
+
+/**
+ * The number as it stands on the invoice, such as "2027-00012".
+ * @param {InvoiceId} id
+ * @returns {string}
+ */
+export function printedNumber({ year, number }) {
+  return `${year}-${String(number).padStart(5, '0')}`;
+}

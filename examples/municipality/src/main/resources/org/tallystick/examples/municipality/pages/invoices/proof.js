@@ -1,0 +1,34 @@
+// Checks the proof of an invoice in this browser, and holds it against the invoice on the screen.
+/** @import { InvoiceId } from './paths.js' */
+/** @import { Proof } from '../../tallystick.js' */
+/** @import { InvoiceDocument } from './sheet.js' */
+import { rowKey, rowValue } from '../../js/client/records.js';
+import { readCheckpoint, verifyProof } from '../../tallystick.js';
+import { ensure, fromBase64, read, session } from '../kit/kit.js';
+import { agreesWithLedger } from './comparison.js';
+
+const CONTRACT = 'agreement';
+
+/**
+ * Fetches the proof, and checks it from the genesis or from the checkpoint that this browser trusts.
+ * @param {InvoiceId} id
+ * @param {InvoiceDocument} shown
+ * @returns {Promise<Proof>}
+ * @throws BAD_PROOF if the validators have not attested it; ProofDiffers if it proves something else than is shown
+ */
+export async function checkProof(id, shown) {
+  const { genesis, trust } = session.client;
+  const sinceEpoch = trust.checkpoint ? readCheckpoint(trust.checkpoint).config.epoch : 0;
+  const { content } = await read('ProveInvoice', { invoice: id, sinceEpoch });
+  const proof = await verifyProof(genesis, fromBase64(content), trust);
+  const schema = await session.client.schema(CONTRACT);
+
+  /** @type {(table: string, key: unknown) => any} */
+  const provenRow = (table, key) => {
+    const wanted = rowKey(schema, table, key);
+    const value = proof.values.find((claim) => claim.space === CONTRACT && claim.key === wanted)?.value;
+    return value && rowValue(schema, table, value);
+  };
+  ensure(agreesWithLedger(id, shown, provenRow), 'ProofDiffers');
+  return proof;
+}
