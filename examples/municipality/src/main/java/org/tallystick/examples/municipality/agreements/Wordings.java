@@ -62,16 +62,17 @@ final class Wordings {
      * {@code WordingMissing}, {@code WordingWithheld}, {@code WordingDiffers}, {@code WordingUnreadable} or {@code SecretChanged}.
      */
     Wording of(TermsId id, TermsVersion version) {
-        Wording wording = own(id.agreement(), version.terms()).orElseGet(() -> received(id, version));
-        if (version.state() != TermsState.SIGNED) {
-            Operation.require(WordingForm.fits(wording, version.terms()), "WordingDiffers");
-            try {
-                WordingForm.check(wording, version.terms());
-            } catch (OperationRejectedException fault) {
-                throw Operation.refusal("WordingUnreadable");
-            }
-            requireSameSecret(id, wording);
+        Optional<Wording> own = own(id.agreement(), version.terms());
+        if (own.isPresent() && version.state() == TermsState.SIGNED) {
+            return own.orElseThrow();
         }
+        Wording wording = own.orElseGet(() -> received(id, version));
+        try {
+            WordingForm.check(wording, version.terms());
+        } catch (OperationRejectedException fault) {
+            throw Operation.refusal("WordingUnreadable");
+        }
+        requireSameSecret(id, wording);
         return wording;
     }
 

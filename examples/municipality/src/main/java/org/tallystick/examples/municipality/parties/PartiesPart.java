@@ -1,12 +1,70 @@
 package org.tallystick.examples.municipality.parties;
 
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.model.Amount;
 
-/** The particulars and budgets of an organisation. */
+/** The organisation's particulars and year budgets, and the directory of parties. Each change is an order of two budget holders. */
 public final class PartiesPart {
+    /** Lists the parties with which this organisation can agree. */
+    public record ListParties() implements Operation.Read<PartyList> {}
+
+    /**
+     * The directory.
+     *
+     * @param own absent until the organisation has published its particulars
+     * @param others by name
+     * @param maySign whether the caller is a budget holder
+     */
+    public record PartyList(Optional<ListedParty> own, List<ListedParty> others, boolean maySign, LocalDate today) {}
+
+    /** A party with its newest particulars. */
+    public record ListedParty(Party party, Particulars particulars) {}
+
+    /** Shows this organisation. */
+    public record ShowOrganisation() implements Operation.Read<OrganisationView> {}
+
+    /**
+     * What this organisation has published.
+     *
+     * @param budgets the earliest year first
+     * @param waiting the orders that would change any of it
+     */
+    public record OrganisationView(
+            Optional<Particulars> particulars,
+            List<ListedBudget> budgets,
+            List<Summary> waiting,
+            boolean maySign,
+            LocalDate today) {}
+
+    /** The budget of one year. */
+    public record ListedBudget(int year, YearBudget budget) {}
+
+    /** Prepares the next version of the organisation's particulars. Spaces, dots and small letters in numbers are forgiven. */
+    public record ChangeParticulars(Particulars particulars) implements Operation.Write<Draft> {}
+
+    /** Prepares what the organisation may spend as a client on all work of a year, without VAT. */
+    public record ChangeYearBudget(int year, Amount maximum) implements Operation.Write<Draft> {}
+
     private PartiesPart() {}
 
-    /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    /** Registers the orders and operations of this package. */
+    public static void install(Organisation organisation, Definition application) {
+        OwnParty own = new OwnParty(organisation);
+        application.order(own.particularsOrder);
+        application.order(own.budgetOrder);
+        application.read(ListParties.class, Organisation.STAFF, (list, request) -> own.directory(request));
+        application.read(ShowOrganisation.class, Organisation.STAFF, (show, request) -> own.view(request));
+        application.write(ChangeParticulars.class, Organisation.BUDGET_HOLDERS, own::publish);
+        application.write(ChangeYearBudget.class, Organisation.BUDGET_HOLDERS, own::setBudget);
+    }
 }

@@ -11,6 +11,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.suppliers.OutsideSuppliers;
 
 /**
  * The particulars of parties: those of members from the ledger, and those of this node's outside suppliers from its dossiers. Safe
@@ -26,6 +27,9 @@ public final class PartyDirectory {
 
     /** One version. Empty if there is none, if it is erased, or if it is that of another organisation's outside supplier. */
     public Optional<Particulars> find(Party party, int version) {
+        if (party.isOutside()) {
+            return new OutsideSuppliers(organisation).particulars(party, version);
+        }
         return profile(party, version).flatMap(ProfileRow::particulars);
     }
 

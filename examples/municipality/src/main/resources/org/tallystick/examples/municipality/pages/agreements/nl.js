@@ -12,4 +12,44 @@ export default {
   'reason.HiddenCharacters': 'Hier staat een teken dat niet te zien of af te drukken is. Typ de tekst zelf over.',
   'reason.PriceNamedTwice': 'Een andere regel heeft deze naam al.',
   'reason.WrongRouting': 'Een routenummer heeft twee letters en zes cijfers, zoals AB123456.',
+  'reason.FractionOfCent': 'Een bedrag is een heel aantal centen: geef hoogstens twee decimalen.',
+  'reason.WrongDates': 'De laatste dag ligt na de eerste, en minder dan 20 jaar later.',
+  'reason.WrongPrices': 'Geef een tarief of een mijlpaal, en een maximum dat alle mijlpalen dekt.',
+  'reason.WrongVat': 'Belast werk heeft een btw-percentage boven 0, en hoogstens 100.',
+  'reason.WrongParties':
+    'Uw organisatie moet partij zijn, en een externe leverancier werkt alleen voor wie hem toeliet.',
+  'reason.NoMandates': 'Aan elke kant moet een budgethouder of een manager kunnen goedkeuren.',
+  'reason.NoVatNumber': '{name} heeft geen btw-nummer gepubliceerd, en dat is voor deze btw-categorie nodig.',
+  'reason.OutOfDate': 'Dit is intussen al gedaan of gewijzigd. Open het scherm opnieuw.',
+  'reason.NoSuchProposal': 'Dit voorstel staat niet meer open.',
+  'reason.ProposalsOpen': 'Handel eerst de open voorstellen af: tekenen, afwijzen of intrekken.',
+  'reason.WrongAmendment':
+    'Een wijziging behoudt één partij, het soort werk, de lengte van een periode en al het aanvaarde werk.',
+  'reason.BelowAccepted': 'Er is al {amount:money} vastgelegd door prestatieverklaringen.',
+  'reason.EndsSooner': 'De overeenkomst eindigt al op {lastDay:day}. Deze opzegging maakt dat niet eerder.',
+  'reason.TermsOrderWaits': 'Een opdracht over deze overeenkomst wacht op goedkeuring. Handel die eerst af.',
+  'reason.TooManyTemplates': 'Er zijn al {max} sjablonen. Verwijder er eerst een.',
+
+  'orderKind.propose-terms': 'Voorwaarden voorstellen',
+  'orderKind.sign-terms': 'Voorwaarden tekenen',
+  'orderKind.give-notice': 'Overeenkomst opzeggen',
+  'note.ProposalGone': 'Dit voorstel staat niet meer open, dus de opdracht kan alleen mislukken. Wijs haar af.',
+  'note.ClientWithoutBudget':
+    'De opdrachtgever heeft nog geen budget voor {year}. Tot die tijd kan geen werk van dat jaar worden ' +
+    'goedgekeurd.',
+  'note.OpenStatementsLapse':
+    'Verklaringen voor {amount:money} wachten nog op de opdrachtgever. Met de laatste handtekening vervallen ze, en ' +
+    'moeten ze opnieuw worden gemaakt.',
+  'operation.ProposeAgreement': 'Voorstel voor voorwaarden voorbereid',
+  'operation.SignAgreement': 'Ondertekening van voorwaarden voorbereid',
+  'operation.DeclineAgreement': 'Voorstel afgewezen of ingetrokken',
+  'operation.GiveNotice': 'Opzegging voorbereid',
+  'operation.SaveTemplate': 'Sjabloon bewaard of verwijderd',
+  'operation.ListAgreements': 'Lijst van overeenkomsten bekeken',
+  'operation.ShowAgreement': 'Overeenkomst geopend',
+  'operation.ShowTerms': 'Voorwaarden van een opdracht gelezen',
+  'operation.CheckTerms': 'Nieuwe voorwaarden gecontroleerd',
+  'operation.ListTemplates': 'Sjablonen bekeken',
+  'dossier.Wording': 'Tekst van een overeenkomst',
+  'dossier.TermsTemplate': 'Sjabloon',
 };

@@ -1,15 +1,16 @@
-package org.tallystick.examples.municipality.suppliers;
+package org.tallystick.examples.municipality.parties;
 
 import java.util.Locale;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.examples.municipality.TypedText;
 
-/** Gives typed particulars one spelling, and refuses what the contract would refuse of a member. */
-final class ParticularsInput {
+/** Gives typed particulars one spelling, and refuses what the contract would refuse. */
+public final class ParticularsInput {
     private ParticularsInput() {}
 
-    static Particulars checked(Particulars typed) {
+    /** The clean particulars; refuses the operation with the contract's reason. */
+    public static Particulars checked(Particulars typed) {
         Particulars clean = new Particulars(
                 TypedText.clean(typed.name()),
                 TypedText.clean(typed.street()),

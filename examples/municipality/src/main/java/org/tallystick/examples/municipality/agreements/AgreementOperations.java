@@ -1,0 +1,160 @@
+package org.tallystick.examples.municipality.agreements;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierWord;
+import org.tallystick.contracts.agreement.TermsRecords.TermsConsent;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** The operations on agreements. Staff and outside suppliers read; a member binds itself by an order of two budget holders. */
+public final class AgreementOperations {
+    private AgreementOperations() {}
+
+    /**
+     * The next version of an agreement, with its words.
+     *
+     * @param agreement for version 1, the hash of the terms
+     */
+    public record OfferedTerms(Hash agreement, int version, AgreementTerms terms, Wording wording) {}
+
+    /** Where an agreement stands for one party. Between the first and the last, these are the phases of the contract. */
+    public enum AgreementStanding {
+        /** Only an order that waits has it. */
+        DRAFT,
+        /** Its first version lacks a signature. */
+        PROPOSED,
+        /** A party has declined or withdrawn it. */
+        DECLINED,
+        /** Its first day is yet to come. */
+        SIGNED,
+        /** Work can be stated. */
+        RUNNING,
+        /** Its maximum is spent. */
+        EXHAUSTED,
+        /** Its last day has passed. */
+        ENDED,
+        /** Another organisation has taken this party's place. */
+        TRANSFERRED
+    }
+
+    /** Who must act next. */
+    public enum SigningTurn {
+        /** Nothing waits. */
+        NONE,
+        /** The caller's party must sign or decline. */
+        OWN_PARTY,
+        /** A second budget holder must approve an order. */
+        COLLEAGUE,
+        /** Another party must sign. */
+        OTHER_PARTY
+    }
+
+    /** Lists the agreements of the caller's party, those that wait first. */
+    public record ListAgreements() implements Operation.Read<List<ListedAgreement>> {}
+
+    /**
+     * A line of that list.
+     *
+     * @param title absent if the words are not in order
+     * @param other the name of the other side
+     */
+    public record ListedAgreement(
+            Hash id,
+            Optional<String> title,
+            boolean isClient,
+            String other,
+            LocalDate firstDay,
+            LocalDate lastDay,
+            Amount maximum,
+            AgreementStanding standing,
+            SigningTurn turn) {}
+
+    /** Counts the proposals that lack the signature of the caller's party. */
+    public record CountProposals() implements Operation.Read<Integer> {}
+
+    /** Shows an agreement in one version; by default the one that waits for a signature, or else the newest that was signed. */
+    public record ShowAgreement(Hash id, Optional<Integer> version) implements Operation.Read<AgreementView> {}
+
+    /**
+     * An agreement as one party sees it.
+     *
+     * @param row absent for a draft, and for a party that has left it
+     * @param versions those that this party has signed or was asked to, the oldest first
+     * @param order the order of this organisation that waits
+     * @param maySign whether the caller is a budget holder or an outside supplier
+     * @param yearWithoutBudget the year of the next work, if the client has set no budget for it
+     */
+    public record AgreementView(
+            Hash id,
+            Party me,
+            AgreementStanding standing,
+            SigningTurn turn,
+            Optional<AgreementRow> row,
+            List<Integer> versions,
+            TermsChange shown,
+            Optional<Summary> order,
+            boolean maySign,
+            Optional<Integer> yearWithoutBudget,
+            LocalDate today) {}
+
+    /** A version, and the one before it if the caller's party has signed that. */
+    public record TermsChange(Optional<TermsView> before, TermsView after) {}
+
+    /**
+     * All that the text of a version is made from.
+     *
+     * @param state absent while it is not on the ledger
+     * @param fault the reason why there is no wording
+     * @param parties the client, the supplier, and in a transfer the party that leaves
+     */
+    public record TermsView(
+            int version,
+            AgreementTerms terms,
+            Hash hash,
+            Optional<TermsState> state,
+            Optional<Wording> wording,
+            Optional<String> fault,
+            List<SigningParty> parties) {}
+
+    /**
+     * A party to a version.
+     *
+     * @param particulars as they were at the proposal; absent for another organisation's outside supplier
+     * @param persons the two who signed its order. A node has only the names of its own staff
+     */
+    public record SigningParty(
+            Party party, Optional<Particulars> particulars, Optional<TermsConsent> consent, List<String> persons) {}
+
+    /** Shows the text for a call of an order: of these terms, or without them of the version on the ledger. */
+    public record ShowTerms(Hash agreement, int version, Optional<AgreementTerms> terms)
+            implements Operation.Read<TermsChange> {}
+
+    /** Refuses what {@link ProposeAgreement} would refuse, and otherwise shows the text. */
+    public record CheckTerms(OfferedTerms offer) implements Operation.Read<TermsChange> {}
+
+    /** Sends the words to the other parties, and prepares the order that proposes an agreement, an amendment or a transfer. */
+    public record ProposeAgreement(OfferedTerms offer) implements Operation.Write<Draft> {}
+
+    /** Checks and copies the words of the proposal with this hash, and prepares the order that signs it. */
+    public record SignAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Draft> {}
+
+    /** Declines a proposal, or withdraws one's own. One budget holder may, since it binds no party. */
+    public record DeclineAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Void> {}
+
+    /** Prepares the order that ends an agreement on a day or, if that is later, after its days of notice. */
+    public record GiveNotice(Hash agreement, LocalDate lastDay) implements Operation.Write<Draft> {}
+
+    /** Relays how an outside supplier signs, declines or gives notice. */
+    public record SendSupplierWord(Signed<SupplierWord> signed) implements Operation.Write<Void> {}
+}

@@ -1,0 +1,37 @@
+package org.tallystick.examples.municipality.agreements;
+
+import java.time.LocalDate;
+import org.tallystick.application.Clerk;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.Hash;
+
+/**
+ * Files this node's copies of wordings again. A version of a dossier is kept for seven years, an agreement can run for twenty, and
+ * its invoices need the words for seven years after the year of its end.
+ */
+record WordingRenewal(Organisation organisation, Agreements agreements) {
+    private static final int AFTER_YEARS = 2;
+
+    void run(Clerk clerk) {
+        for (TermsId id : agreements.versionsOf(organisation.party(), " and state = 'SIGNED'")) {
+            Hash commitment = agreements
+                    .version(id.agreement(), id.version())
+                    .orElseThrow()
+                    .terms()
+                    .wording();
+            organisation
+                    .dossiers()
+                    .find(Wordings.dossierOf(id.agreement(), commitment, organisation.id()), Wording.class)
+                    .filter(copy -> isDue(
+                            Town.day(copy.at()), agreements.row(id.agreement()).lastDay(), organisation.today()))
+                    .ifPresent(copy -> clerk.file(copy.revise(copy.value())));
+        }
+    }
+
+    /** The last copy is filed at least two calendar years after the end, since the last invoice can be of the year between. */
+    static boolean isDue(LocalDate filed, LocalDate lastDay, LocalDate today) {
+        return !today.isBefore(filed.plusYears(AFTER_YEARS)) && filed.getYear() < lastDay.getYear() + AFTER_YEARS;
+    }
+}

@@ -1,0 +1,100 @@
+package org.tallystick.examples.municipality.agreements;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.TermsRecords.Cycle;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.CheckTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
+import org.tallystick.examples.municipality.agreements.Wording.Codes;
+import org.tallystick.examples.municipality.agreements.Wording.RateName;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.demo.TermsDesk;
+import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
+import org.tallystick.model.Decimal;
+
+class OfferCheckTest {
+    private final BenchRegion region = new BenchRegion();
+    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
+    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+
+    private TermsBuilder form() {
+        return BenchTerms.between(delft, gouda).rate("Adviser", 8_500);
+    }
+
+    private void assertRefusedAtOnce(String reason, OfferedTerms offer) {
+        delft.refuses(reason, delft.teamLead(), new CheckTerms(offer));
+        delft.refuses(reason, delft.budgetHolder(0), new ProposeAgreement(offer));
+    }
+
+    @Test
+    void namesWhatIsWrongWithTheFigures() {
+        RateName distance = new RateName("Travel", Wording.Unit.KILOMETRE);
+        assertRefusedAtOnce(
+                "FractionOfCent", form().rate(distance, Decimal.parse("0.235")).build());
+        assertRefusedAtOnce(
+                "WrongDates",
+                form().term(region.today(), region.today().minusDays(1)).build());
+        assertRefusedAtOnce(
+                "WrongPrices", form().milestone("All", 200).maximum(100).build());
+        assertRefusedAtOnce("WrongVat", form().vat(VatCategory.S, 0, "").build());
+        assertRefusedAtOnce("NoMandates", form().mandates(0, 0).build());
+        assertRefusedAtOnce(
+                "WrongRouting", form().codes(Codes.NONE, Codes.NONE, "12").build());
+    }
+
+    @Test
+    void namesWhatIsWrongWithTheParties() {
+        Party breda = new Party("breda");
+        assertRefusedAtOnce(
+                "NoParticulars", form().parties(new Party("delft"), breda).build());
+        Particulars full = TermsDesk.particulars("Breda");
+        region.organisation("breda")
+                .carryOut(new ChangeParticulars(new Particulars(
+                        full.name(),
+                        full.street(),
+                        full.postcode(),
+                        full.city(),
+                        full.kind(),
+                        full.number(),
+                        "",
+                        full.iban())));
+
+        assertRefusedAtOnce(
+                "NoVatNumber", form().parties(new Party("delft"), breda).build());
+        assertRefusedAtOnce(
+                "NoVatNumber",
+                form().parties(breda, new Party("delft"))
+                        .vat(VatCategory.AE, 0, "")
+                        .build());
+        assertRefusedAtOnce(
+                "WrongParties", form().parties(breda, new Party("gouda")).build());
+        delft.carryOut(new ProposeAgreement(form().parties(new Party("delft"), breda)
+                .vat(VatCategory.O, 0, "")
+                .build()));
+    }
+
+    @Test
+    void namesWhatIsWrongWithAnAmendment() {
+        OfferedTerms first = BenchTerms.agree(form().build(), delft, gouda);
+        assertRefusedAtOnce("OutOfDate", first);
+        assertRefusedAtOnce(
+                "WrongAmendment",
+                TermsBuilder.after(first).periods(Cycle.QUARTER, true).build());
+        assertRefusedAtOnce(
+                "WrongAmendment",
+                TermsBuilder.after(first)
+                        .parties(new Party("gouda"), new Party("delft"))
+                        .build());
+
+        OfferedTerms second = TermsBuilder.after(first).maximum(20_000_000).build();
+        gouda.carryOut(new ProposeAgreement(second));
+        assertRefusedAtOnce("ProposalsOpen", TermsBuilder.after(first).build());
+        delft.carryOut(BenchTerms.signing(second));
+        assertRefusedAtOnce("OutOfDate", TermsBuilder.after(first).build());
+    }
+}

@@ -1,0 +1,168 @@
+package org.tallystick.examples.municipality.agreements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.BenchTown.assertRefused;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.agreement.TermsRecords.EndAgreement;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementStanding;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementView;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.CountProposals;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.DeclineAgreement;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.GiveNotice;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ListAgreements;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ShowAgreement;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.SignAgreement;
+import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.model.Hash;
+
+class TermsSigningTest {
+    private final BenchRegion region = new BenchRegion();
+    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
+    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+    private final OfferedTerms first =
+            BenchTerms.between(delft, gouda).rate("Adviser", 8_500).build();
+    private final Hash id = first.agreement();
+
+    private Agreed at(BenchOrganisation node) {
+        return new Agreements(node.organisation()).get(id);
+    }
+
+    private static DeclineAgreement declining(OfferedTerms offer) {
+        return new DeclineAgreement(
+                offer.agreement(), offer.version(), offer.terms().hash());
+    }
+
+    @Test
+    void bothNodesReadWhatBothHaveSigned() {
+        delft.carryOut(new ProposeAgreement(first));
+        assertRefused("NoAgreement", () -> at(delft));
+        assertThat(new Agreements(gouda.organisation())
+                        .awaiting(gouda.organisation().party()))
+                .containsExactly(new TermsId(id, 1));
+
+        gouda.carryOut(BenchTerms.signing(first));
+
+        assertThat(at(gouda)).isEqualTo(at(delft));
+        assertThat(at(gouda).wording()).isEqualTo(first.wording());
+        assertThat(gouda.call(gouda.teamLead(), new CountProposals())).isZero();
+        assertRefused("NoAgreement", () -> at(BenchTerms.member(region, "breda")));
+    }
+
+    @Test
+    void onlyBudgetHoldersBindTheirOrganisation() {
+        delft.refuses("NotAllowed", delft.manager(), new ProposeAgreement(first));
+        delft.carryOut(new ProposeAgreement(first));
+        gouda.refuses("NotAllowed", gouda.teamLead(), BenchTerms.signing(first));
+        gouda.refuses("NotAllowed", gouda.manager(), declining(first));
+        gouda.refuses("NotAllowed", delft.budgetHolder(0), BenchTerms.signing(first));
+    }
+
+    @Test
+    void aSignatureIsForExactlyOneHashAndIsGivenOnce() {
+        delft.carryOut(new ProposeAgreement(first));
+        gouda.refuses("NoSuchProposal", gouda.budgetHolder(0), new SignAgreement(id, 1, Secrets.random()));
+        delft.refuses("NoSuchProposal", delft.budgetHolder(0), BenchTerms.signing(first));
+        gouda.call(gouda.budgetHolder(0), BenchTerms.signing(first));
+        gouda.refuses("TermsOrderWaits", gouda.budgetHolder(1), BenchTerms.signing(first));
+    }
+
+    @Test
+    void aProposalThatIsWithdrawnDuringItsApprovalIsNotSigned() {
+        delft.carryOut(new ProposeAgreement(first));
+        Draft signature = gouda.call(gouda.budgetHolder(0), BenchTerms.signing(first));
+        delft.call(delft.budgetHolder(1), declining(first));
+
+        assertThat(gouda.notes(signature)).containsExactly(Note.warning("ProposalGone"));
+        assertThat(gouda.tryToApprove(signature)).containsExactly("NoSuchProposal");
+    }
+
+    @Test
+    void anAmendmentKeepsTheSubjectsAndTheOldWords() {
+        BenchTerms.agree(first, delft, gouda);
+        OfferedTerms refused = TermsBuilder.after(first).price(0, 9_900).build();
+        gouda.carryOut(new ProposeAgreement(refused));
+        delft.call(delft.budgetHolder(0), declining(refused));
+        BenchTerms.agree(
+                TermsBuilder.after(first).price(0, 9_000).words("Advice", "").build(), gouda, delft);
+
+        YearMonth march = YearMonth.of(2027, 3);
+        assertThat(at(delft).wording().title()).isEqualTo("Advice");
+        assertThat(at(delft).wording().subject(id, march, "ada"))
+                .isEqualTo(first.wording().subject(id, march, "ada"));
+        assertThat(new Agreements(delft.organisation()).get(id, 1).wording()).isEqualTo(first.wording());
+    }
+
+    @Test
+    void aTransferNeedsThreePartiesAndBringsTheSecretToTheNewOne() {
+        BenchOrganisation breda = BenchTerms.member(region, "breda");
+        BenchTerms.agree(first, delft, gouda);
+        OfferedTerms transfer = TermsBuilder.after(first)
+                .parties(new Party("delft"), new Party("breda"))
+                .build();
+        BenchTerms.agree(transfer, gouda, breda);
+        assertThat(at(delft).version()).isEqualTo(1);
+
+        delft.carryOut(BenchTerms.signing(transfer));
+
+        assertThat(at(breda).wording().secret()).isEqualTo(first.wording().secret());
+        assertRefused("NoAgreement", () -> new Agreements(breda.organisation()).get(id, 1));
+        gouda.refuses("NoAgreement", gouda.budgetHolder(0), new GiveNotice(id, region.today()));
+        gouda.refuses(
+                "NoAgreement",
+                gouda.budgetHolder(0),
+                new ProposeAgreement(TermsBuilder.after(transfer).build()));
+    }
+
+    @Test
+    void noticeEndsAnAgreementAfterItsDays() {
+        BenchTerms.agree(first, delft, gouda);
+        gouda.carryOut(new GiveNotice(id, region.today()));
+
+        LocalDate end = region.today().plusDays(30);
+        assertThat(at(delft).row().lastDay()).isEqualTo(end);
+        delft.refuses("EndsSooner", delft.budgetHolder(0), new GiveNotice(id, end.minusDays(1)));
+    }
+
+    @Test
+    void anOutsideSupplierSignsAndGivesNoticeForItselfOnly() {
+        BenchSupplier painter =
+                BenchSupplier.registered(region, delft, "Painter").admitted();
+        BenchSupplier rival = BenchSupplier.registered(region, delft, "Rival").admitted();
+        OfferedTerms offer = BenchTerms.between(new Party("delft"), painter.party())
+                .milestone("Walls", 50_000)
+                .build();
+        delft.carryOut(new ProposeAgreement(offer));
+        SignTerms act = new SignTerms(painter.party(), offer.agreement(), 1, offer.agreement());
+
+        delft.refuses("NotAllowed", rival.key(), BenchTerms.word(region, rival.key(), act));
+        delft.refuses("NotAllowed", delft.budgetHolder(0), BenchTerms.word(region, painter.key(), act));
+        delft.refuses("NoAgreement", rival.key(), new ShowAgreement(offer.agreement(), Optional.empty()));
+        assertThat(rival.call(new ListAgreements())).isEmpty();
+        BenchTerms.signAsSupplier(region, delft, painter.key(), offer);
+        painter.call(BenchTerms.word(
+                region, painter.key(), new EndAgreement(painter.party(), offer.agreement(), region.today())));
+
+        AgreementView view = painter.call(new ShowAgreement(offer.agreement(), Optional.empty()));
+        assertThat(view.standing()).isEqualTo(AgreementStanding.RUNNING);
+        assertThat(view.row().orElseThrow().notice()).isPresent();
+        assertThat(view.shown().after().parties())
+                .allMatch(party ->
+                        party.persons().isEmpty() && party.particulars().isPresent());
+    }
+}

@@ -1,0 +1,43 @@
+package org.tallystick.examples.municipality.agreements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.TermsTemplates.ListTemplates;
+import org.tallystick.examples.municipality.agreements.TermsTemplates.SaveTemplate;
+import org.tallystick.examples.municipality.agreements.TermsTemplates.TermsTemplate;
+
+class TermsTemplatesTest {
+    private final BenchOrganisation delft = new BenchRegion().organisation("delft");
+
+    private static SaveTemplate saving(String name, String title) {
+        return new SaveTemplate(new TermsTemplate(name, Map.of("title", title)));
+    }
+
+    @Test
+    void aTemplateIsReplacedAndRemovedByItsName() {
+        delft.call(delft.budgetHolder(0), saving("Advice", "Old"));
+        delft.call(delft.budgetHolder(1), saving("advice", "New"));
+        assertThat(delft.call(delft.teamLead(), new ListTemplates()))
+                .containsExactly(saving("advice", "New").template());
+
+        SaveTemplate removal = new SaveTemplate(new TermsTemplate("Advice", Map.of()));
+        delft.refuses("NotAllowed", delft.teamLead(), removal);
+        delft.call(delft.budgetHolder(0), removal);
+        assertThat(delft.call(delft.teamLead(), new ListTemplates())).isEmpty();
+        delft.refuses("NotFound", delft.budgetHolder(0), removal);
+    }
+
+    @Test
+    void namesAndNumberAreBounded() {
+        delft.refuses("WordsNeeded", delft.budgetHolder(0), saving("", "Title"));
+        for (int i = 0; i < TermsTemplates.MAX_TEMPLATES; i++) {
+            delft.call(delft.budgetHolder(0), saving("Template " + i, "Title"));
+        }
+        delft.refuses("TooManyTemplates", delft.budgetHolder(0), saving("One more", "Title"));
+        delft.call(delft.budgetHolder(0), saving("Template 0", "Changed"));
+    }
+}
