@@ -1,5 +1,18 @@
-// The screens that this folder adds to a role.
+// The screens that this folder adds to a role, and what an approver reads for its calls.
 /** @import { Screen } from '../kit/router.js' */
+import { el } from '../kit/kit.js';
+import { defineCallSentences } from '../kit/oversight.js';
+import { drawOrganisation } from './organisation.js';
+import { particularsFacts } from './particulars.js';
+import { t } from './texts.js';
+
+defineCallSentences({
+  'agreement.PublishParticulars': ({ version, particulars }) =>
+    el('div', el('p', t('call.publish', { version })), particularsFacts(particulars)),
+  'agreement.SetYearBudget': ({ year, maximum }) => t('call.budget', { year, maximum }),
+});
 
 /** @type {Record<string, Screen>} */
-export const contracts = {};
+export const contracts = {
+  organisation: { tab: t('own.tab'), title: t('own.title'), draw: drawOrganisation },
+};

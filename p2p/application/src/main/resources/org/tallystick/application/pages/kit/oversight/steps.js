@@ -30,6 +30,7 @@ const callSentences = new Map();
 
 /**
  * Gives calls the application's own sentences, with names for ids. Others get those of their contracts.
+ * A `div` can hold a longer text. If a function throws, the order shows that problem, and can only be rejected.
  * @param {Record<string, CallSentence>} sentences by `contract.Call`; one that gives nothing leaves it to the contract
  */
 export function defineCallSentences(sentences) {
@@ -103,5 +104,5 @@ async function callInWords(call, change) {
     return isChangeOf(change, call) ? versionChange(change) : note('bad', t('order.unseen'));
   }
   const own = await callSentences.get(`${call.contract}.${call.name}`)?.(call.value);
-  return el('p', own || sentence(call, { whole: true }));
+  return own instanceof HTMLDivElement ? own : el('p', own || sentence(call, { whole: true }));
 }
