@@ -44,7 +44,9 @@ class WordingTest {
         assertThat(List.of(
                         offer.wording().commitment().toHex(),
                         offer.terms().hash().toHex()))
-                .containsExactly("85560902827cbc87b51700f53427d98350f4758a48e27f8eb5b55274f9e33bdb", "a43084e0a70a2493463d50d1316e68d76e22a34139200c5cd5e1e2a23db5f9c0");
+                .containsExactly(
+                        "85560902827cbc87b51700f53427d98350f4758a48e27f8eb5b55274f9e33bdb",
+                        "a43084e0a70a2493463d50d1316e68d76e22a34139200c5cd5e1e2a23db5f9c0");
     }
 
     @Test
