@@ -107,10 +107,8 @@ record PartyRules(AgreementTables tables) {
         Signatories.requireClerkOrOffice(context, call.party());
         require(call.party().isOutside(), new WrongParties());
         PartyRow row = tables.party(context, call.party());
-        if (row.suspended().isEmpty()) {
-            PartyRow suspended = new PartyRow(row.version(), row.key(), Optional.of(context.timestamp()));
-            tables.parties().put(context, call.party(), suspended);
-        }
+        PartyRow suspended = new PartyRow(row.version(), row.key(), Optional.of(context.timestamp()));
+        tables.parties().put(context, call.party(), suspended);
     }
 
     void reinstate(ReinstateSupplier call, CallContext context) throws ContractRevert {

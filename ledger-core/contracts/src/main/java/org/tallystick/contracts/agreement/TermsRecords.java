@@ -88,7 +88,7 @@ public abstract class TermsRecords extends RecordContract {
     /** One version of a party's particulars. An outside supplier has only the commitment, whose salt is zero for a member. */
     public record ProfileRow(Optional<Particulars> particulars, Hash commitment, boolean hasVatNumber, Instant at) {}
 
-    /** A row of {@code parties}: its newest profile, and for an outside supplier its key and since when it is suspended. */
+    /** A row of {@code parties}: its newest profile, and for an outside supplier its key and its last suspension, if any. */
     public record PartyRow(int version, Optional<AccountId> key, Optional<Instant> suspended) {}
 
     /** The key of the table {@code budgets}. */
@@ -345,7 +345,7 @@ public abstract class TermsRecords extends RecordContract {
     @AlwaysPossible
     public record SuspendSupplier(Party party) implements Call<Void> {}
 
-    /** The host's order ends the suspension that began at exactly this time. */
+    /** The host's order ends a suspension, unless that was renewed after this time. */
     public record ReinstateSupplier(Party party, Instant suspended) implements Call<Void> {}
 
     /** A member's order proposes and signs the next version. With one other party than before, it is a transfer. */

@@ -154,14 +154,15 @@ record WorkRules(
         return work.state() == WorkState.DISPUTED || work.state() == WorkState.OUTDATED;
     }
 
-    /** After the cut-off a place takes only what was approved there in time. So a late dispute does not end a claim. */
+    /** For a year after the cut-off a place takes what was approved there in time. So a late dispute does not end a claim. */
     private void requireInTimeAndRoom(CallContext context, WorkRow work) throws ContractRevert {
         WorkEntry entry = work.entry();
         Duration stopped = tables.agreement(context, entry.agreement()).stopped();
         LocalDate today = context.dateOf(running(context, context.timestamp()).plus(stopped));
         LocalDate cutOff = tables.termsOf(context, work).cutOff(entry.period().getYear());
         Amount approved = tables.place(context, entry).orElseThrow().approved();
-        require(!today.isAfter(cutOff) || isAtMost(work.amount(), approved), new AfterCutOff(cutOff));
+        LocalDate lastDay = isAtMost(work.amount(), approved) ? cutOff.plusYears(1) : cutOff;
+        require(!today.isAfter(lastDay), new AfterCutOff(lastDay));
         works.requireRoom(context, work);
     }
 

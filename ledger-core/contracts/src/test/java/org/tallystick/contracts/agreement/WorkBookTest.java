@@ -1,0 +1,114 @@
+package org.tallystick.contracts.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementPhase;
+import org.tallystick.contracts.agreement.TermsRecords.SetYearBudget;
+import org.tallystick.contracts.agreement.TermsRecords.WorkTotals;
+import org.tallystick.contracts.agreement.WorkRecords.AboveAgreed;
+import org.tallystick.contracts.agreement.WorkRecords.AboveYearBudget;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.TooManyOpen;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Decimal;
+import org.tallystick.model.Hash;
+
+class WorkBookTest extends WorkBench {
+    @Test
+    void twoStatementsThatFitAloneDoNotPassTheMaximumTogether() throws ContractRevert {
+        begin(draft -> draft.maximum = Amount.of(2 * TEN_HOURS - 1));
+        Hash first = prepared(hours("Anna"));
+        Hash second = prepared(hours("Bram"));
+
+        approve(first);
+
+        assertReverts(new AboveAgreed(Amount.of(TEN_HOURS - 1)), () -> approve(second));
+        assertReverts(new AboveAgreed(Amount.of(TEN_HOURS - 1)), () -> prepared(hours(JANUARY, "Cas", 1_000_000)));
+        supplier.send(deciding(supplier.teamLead, WorkDecision.WITHDRAW, first));
+        approve(second);
+    }
+
+    @Test
+    void allAgreementsOfAClientShareItsBudget() throws ContractRevert {
+        client.order(new SetYearBudget(client.party, 2027, Amount.of(TEN_HOURS + 5)));
+        Hash waiting = prepared(hours("Anna"));
+        begin(draft -> {});
+
+        Hash other = approved(hours("Anna"));
+
+        assertReverts(new AboveYearBudget(2027, Amount.of(5)), () -> approve(waiting));
+        dispute(other);
+        approve(waiting);
+    }
+
+    @Test
+    void anExhaustedAgreementTakesNothingUntilACreditGivesRoomBack() throws ContractRevert {
+        begin(draft -> draft.maximum = Amount.of(2 * TEN_HOURS));
+        Hash all = billed(hours(JANUARY, "Anna", 20));
+        LocalDate today = LocalDate.parse("2027-03-10");
+        assertThat(agreement(agreement).phase(today)).isEqualTo(AgreementPhase.EXHAUSTED);
+
+        Hash credit = approved(credit(all, WorkItem.rate(0, 1_000)));
+        assertReverts(new AboveAgreed(Amount.ZERO), () -> prepared(hours("Bram")));
+        accept(credit);
+
+        assertThat(agreement(agreement).phase(today)).isEqualTo(AgreementPhase.RUNNING);
+        billed(hours("Bram"));
+        assertThat(totals()).isEqualTo(totals(0, 3 * TEN_HOURS, TEN_HOURS, 2 * TEN_HOURS));
+        assertThat(budget(client, 2027).spent()).isEqualTo(Amount.of(2 * TEN_HOURS));
+    }
+
+    @Test
+    void openStatementsAreBoundedSoThatOneCallCanOutdateThemAll() throws ContractRevert {
+        begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
+        for (int call = 0; call < WorkBook.MAX_OPEN / Agreement.MAX_WORKS; call++) {
+            approvedAtLargest(call);
+        }
+        assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
+
+        amend(agreement, draft(), supplier);
+
+        System.out.println("UNITS outdate " + bench.receipt());
+        assertThat(totals()).isEqualTo(WorkTotals.NONE);
+        prepared(hours("Anna"));
+    }
+
+    @Test
+    void noAmountOfAcceptedWorkIsTooMuchToBill() throws ContractRevert {
+        begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
+        client.send(deciding(client.manager, WorkDecision.ACCEPT, approvedAtLargest(0)));
+        System.out.println("UNITS accept " + bench.receipt());
+        WorkEntry last = work(accepted(hours("Anna"))).entry();
+
+        issue(last);
+        System.out.println("UNITS issue " + bench.receipt());
+        issue(last);
+
+        assertThat(bench.query(new InvoiceOf(new InvoiceId(supplier.party, 2027, 1))).orElseThrow().works())
+                .hasSize(Agreement.MAX_WORKS);
+        assertThat(totals().unbilled()).isEqualTo(Amount.ZERO);
+    }
+
+    /** As many statements as one call takes, each with as many items as it can have. */
+    private Hash[] approvedAtLargest(int call) throws ContractRevert {
+        WorkItem[] items = IntStream.range(0, 16).mapToObj(rate -> WorkItem.rate(rate, 100)).toArray(WorkItem[]::new);
+        WorkEntry[] entries = new WorkEntry[Agreement.MAX_WORKS];
+        for (int i = 0; i < entries.length; i++) {
+            entries[i] = entry(JANUARY, "worker " + call + " " + i, items);
+        }
+        supplier.send(preparing(supplier.teamLead, entries));
+        Hash[] ids = Stream.of(entries).map(WorkEntry::id).toArray(Hash[]::new);
+        supplier.send(deciding(supplier.manager, WorkDecision.APPROVE, ids));
+        return ids;
+    }
+}
