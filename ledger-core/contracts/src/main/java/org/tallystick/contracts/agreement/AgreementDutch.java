@@ -69,7 +69,7 @@ final class AgreementDutch {
             WrongItems = Geef afgesproken tarieven met aantallen boven 0, of één mijlpaal.
             AboveAgreed = De overeenkomst heeft nog maar {left} over.
             AboveYearBudget = Het budget van de opdrachtgever voor {year} heeft nog maar {left} over.
-            TooManyOpen = Er staan al 200 verklaringen open.
+            TooManyOpen = Te veel verklaringen wachten op antwoord of op een factuur.
             NotInFunction = De ondertekenaar heeft hiervoor geen functie bij {party.name}, of is vertrokken.
             UnconfirmedDevice = Twee collega's moeten dit apparaat eerst bevestigen.
             BeyondMandate = Dit gaat het mandaat van {maximum} te boven.

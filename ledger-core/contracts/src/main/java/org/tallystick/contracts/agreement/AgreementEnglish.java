@@ -68,7 +68,7 @@ final class AgreementEnglish {
             WrongItems = Give agreed rates with quantities above 0, or one milestone.
             AboveAgreed = The agreement has only {left} left.
             AboveYearBudget = The client's budget for {year} has only {left} left.
-            TooManyOpen = 200 statements are open already.
+            TooManyOpen = Too many statements wait for an answer or an invoice.
             NotInFunction = The signer has no function for this at {party.name}, or has left.
             UnconfirmedDevice = Two colleagues must confirm this device first.
             BeyondMandate = This is beyond the signer's mandate of {maximum}.

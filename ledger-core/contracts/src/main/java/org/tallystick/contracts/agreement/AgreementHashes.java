@@ -108,6 +108,11 @@ final class AgreementHashes {
                 .text(work.supplier().name()));
     }
 
+    /** Counts the accepted statements of an agreement that wait for an invoice. */
+    static Hash unbilledWorks(WorkEntry entry) {
+        return finish(begin("unbilled").hash(entry.agreement()));
+    }
+
     /** Counts the cents of a period that silence has accepted, or will unless the client answers. */
     static Hash silentCents(WorkEntry entry) {
         return finish(ofPeriod("silence", entry));

@@ -25,6 +25,7 @@ import org.tallystick.contracts.agreement.TermsRecords.NoSuchProposal;
 import org.tallystick.contracts.agreement.TermsRecords.NotAParty;
 import org.tallystick.contracts.agreement.TermsRecords.OutOfDate;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.ProposalsOpen;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.WrongDates;
@@ -51,6 +52,7 @@ record SettlementRules(BookTables tables) {
             SettlementRow proposal = proposal(context, number);
             require(proposal.plan().equals(plan) && !proposal.by().equals(by), new NoSuchProposal());
             proposer = proposal.by();
+            countProposal(context, proposer, plan, -1);
         }
         boolean isProposal = plan.netting() && call.settlement() == 0;
         requireBalance(context, plan);
@@ -60,9 +62,18 @@ record SettlementRules(BookTables tables) {
                 number,
                 new SettlementRow(
                         plan, proposer, state, orderOf(context), 1, context.timestamp(), Amount.ZERO, Amount.ZERO));
-        if (!isProposal) {
+        if (isProposal) {
+            countProposal(context, proposer, plan, 1);
+        } else {
             bind(context, number, plan);
         }
+    }
+
+    /** Nettings count towards the same bound as proposals of terms. */
+    private void countProposal(CallContext context, Party by, SettlementPlan plan, int change) throws ContractRevert {
+        Party other = by.equals(plan.payer()) ? plan.payee() : plan.payer();
+        long open = tables.shared().add(context, AgreementHashes.proposals(by, other), change);
+        require(open <= TermsRules.MAX_PROPOSALS, new ProposalsOpen());
     }
 
     private void requirePayee(CallContext context, Party payee, int profile) throws ContractRevert {
@@ -112,6 +123,7 @@ record SettlementRules(BookTables tables) {
                 call.by().equals(row.plan().payer())
                         || call.by().equals(row.plan().payee()),
                 new NotAParty());
+        countProposal(context, row.by(), row.plan(), -1);
         put(
                 context,
                 call.settlement(),

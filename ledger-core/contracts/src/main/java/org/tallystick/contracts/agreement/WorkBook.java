@@ -29,12 +29,15 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The only writer of statements. Each row has a share in the totals of its agreement and its year, and in two counters. A change
+ * The only writer of statements. Each row has a share in the totals of its agreement and its year, and in three counters. A change
  * replaces the old share by the new one, so these always equal the sums over the rows.
  */
 record WorkBook(AgreementTables tables) {
     /** The most open statements and credits of one supplier under one agreement. An amendment must outdate them in one call. */
     static final int MAX_OPEN = 200;
+
+    /** From this many accepted statements without an invoice on, an agreement takes no more. An accrual reads them in one call. */
+    static final int MAX_UNBILLED = 500;
 
     static final YearBudget NO_BUDGET = new YearBudget(Amount.ZERO, Amount.ZERO, Amount.ZERO);
 
@@ -70,6 +73,7 @@ record WorkBook(AgreementTables tables) {
     /** Adds a prepared statement. */
     void add(CallContext context, Hash id, WorkRow work) throws ContractRevert {
         require(tables.add(context, AgreementHashes.openWorks(work), 1) <= MAX_OPEN, new TooManyOpen());
+        require(tables.count(context, AgreementHashes.unbilledWorks(work.entry())) < MAX_UNBILLED, new TooManyOpen());
         tables.works().put(context, id, work);
     }
 
@@ -81,6 +85,10 @@ record WorkBook(AgreementTables tables) {
         replaceShare(context, after, shareOf(before), shareOf(after));
         if (before.state().isOpen() && !after.state().isOpen()) {
             tables.add(context, AgreementHashes.openWorks(after), -1);
+        }
+        if (before.state() == WorkState.ACCEPTED || after.state() == WorkState.ACCEPTED) {
+            int waiting = after.state() == WorkState.ACCEPTED ? 1 : -1;
+            tables.add(context, AgreementHashes.unbilledWorks(after.entry()), waiting);
         }
         if (silentCents(before) != silentCents(after)) {
             tables.add(context, AgreementHashes.silentCents(after.entry()), silentCents(after) - silentCents(before));

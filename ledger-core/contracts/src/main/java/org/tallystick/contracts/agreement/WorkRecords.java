@@ -325,7 +325,7 @@ public abstract class WorkRecords extends TermsRecords {
     /** The client's budget for the year has less room left; one that is not set has none. */
     public record AboveYearBudget(int year, @Unit(CENTS) Amount left) implements Reason {}
 
-    /** The supplier has 200 open statements under this agreement. */
+    /** The supplier has 200 open statements under this agreement, or 500 accepted ones wait for an invoice. */
     public record TooManyOpen() implements Reason {}
 
     /** The signer has no fitting function at the party now: has left, or never had one. */

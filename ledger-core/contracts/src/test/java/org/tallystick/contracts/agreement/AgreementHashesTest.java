@@ -35,7 +35,15 @@ class AgreementHashesTest {
     void theIdOfAStatementBindsEveryField() throws ReflectiveOperationException {
         Hash any = Hash.ZERO;
         WorkEntry entry = new WorkEntry(
-                any, 1, YearMonth.of(2027, 1), any, List.of(WorkItem.rate(0, 1)), any, any, Optional.of(any), List.of(any));
+                any,
+                1,
+                YearMonth.of(2027, 1),
+                any,
+                List.of(WorkItem.rate(0, 1)),
+                any,
+                any,
+                Optional.of(any),
+                List.of(any));
 
         assertThat(variantsOf(entry).stream().map(other -> ((WorkEntry) other).id()))
                 .hasSizeGreaterThan(12)

@@ -56,7 +56,8 @@ import org.tallystick.model.Hash;
 
 /** Random calls by every role, from one seed. About one in eight has a wrong sender, signer, state or value. */
 final class AgreementPlay extends WorkBench {
-    private static final List<String> FUNCTIONS = List.of(Agreement.TEAM_LEAD, Agreement.BUDGET_HOLDER, Agreement.MANAGER);
+    private static final List<String> FUNCTIONS =
+            List.of(Agreement.TEAM_LEAD, Agreement.BUDGET_HOLDER, Agreement.MANAGER);
     private static final int MAX_DEALS = 8;
 
     /** The calls and decisions that have succeeded, and the reasons of those that have not. */
@@ -94,9 +95,10 @@ final class AgreementPlay extends WorkBench {
         often(3, this::tryAnErrand);
         often(8, () -> runErrands(any(members)));
         often(2, this::proposeAny);
+        often(2, this::setBudget);
         often(6, this::answerProposal);
         often(8, () -> bench.advance(Duration.ofHours(random.nextInt(300))));
-        List.<Move>of(this::giveNotice, this::setBudget, this::changeStaff, this::suspendOrReinstate, this::stop)
+        List.<Move>of(this::giveNotice, this::changeStaff, this::suspendOrReinstate, this::stop)
                 .forEach(move -> often(1, move));
     }
 
@@ -135,9 +137,11 @@ final class AgreementPlay extends WorkBench {
             call = ProposeTerms.first(buyer, anyTerms(buyer, seller));
         } else {
             PlayedDeal deal = anyDeal();
-            Party buyer = random.nextInt(5) == 0 ? any(members).party : deal.terms().client();
+            Party buyer =
+                    random.nextInt(5) == 0 ? any(members).party : deal.terms().client();
             Party seller = random.nextInt(5) == 0 ? any(parties) : deal.terms().supplier();
-            call = new ProposeTerms(mostly(deal.terms().client()), deal.id, deal.versions.size() + 1, anyTerms(buyer, seller));
+            call = new ProposeTerms(
+                    mostly(deal.terms().client()), deal.id, deal.versions.size() + 1, anyTerms(buyer, seller));
         }
         orderFor(call.by(), call);
         books.proposed(call);
@@ -148,9 +152,13 @@ final class AgreementPlay extends WorkBench {
                     draft.client = buyer;
                     draft.supplier = seller;
                     draft.lastDay = today().plusDays(200 + random.nextInt(500));
-                    draft.rates = List.of(Decimal.of(1 + random.nextInt(12_000), 2), Decimal.of(1 + random.nextInt(99), 2));
+                    draft.rates =
+                            List.of(Decimal.of(1 + random.nextInt(12_000), 2), Decimal.of(1 + random.nextInt(99), 2));
                     draft.maximum = Amount.of(150_000 + random.nextInt(1_500_000));
-                    draft.vat = any(List.of(draft.vat, new Vat(VatCategory.S, Decimal.of(55, 1)), new Vat(VatCategory.O, Decimal.ZERO)));
+                    draft.vat = any(List.of(
+                            draft.vat,
+                            new Vat(VatCategory.S, Decimal.of(55, 1)),
+                            new Vat(VatCategory.O, Decimal.ZERO)));
                     draft.indexing = new Indexing(Decimal.of(random.nextInt(900), 2), 2026);
                     draft.clientMandates = new SigningLimits(Amount.of(random.nextInt(200_000)), Amount.of(300_000));
                     draft.silence = new Silence(1 + random.nextInt(5), Amount.of(random.nextInt(200_000)));
@@ -160,7 +168,9 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void answerProposal() throws ContractRevert {
-        List<PlayedDeal> open = books.deals.values().stream().filter(deal -> deal.proposal.isPresent()).toList();
+        List<PlayedDeal> open = books.deals.values().stream()
+                .filter(deal -> deal.proposal.isPresent())
+                .toList();
         if (open.isEmpty()) {
             return;
         }
@@ -179,14 +189,16 @@ final class AgreementPlay extends WorkBench {
 
     private void giveNotice() throws ContractRevert {
         PlayedDeal deal = anyDeal();
-        EndAgreement notice = new EndAgreement(mostly(deal.terms().supplier()), deal.id, today().plusDays(random.nextInt(200)));
+        EndAgreement notice =
+                new EndAgreement(mostly(deal.terms().supplier()), deal.id, today().plusDays(random.nextInt(200)));
         LocalDate today = today();
         act(notice);
         books.ended(notice, today);
     }
 
     private void setBudget() throws ContractRevert {
-        SetYearBudget set = new SetYearBudget(any(members).party, today().getYear(), Amount.of(random.nextInt(2_500_000)));
+        SetYearBudget set =
+                new SetYearBudget(any(members).party, today().getYear(), Amount.of(random.nextInt(900_000)));
         orderFor(set.party(), set);
         books.budgets.put(new BudgetYear(set.party(), set.year()), set.maximum().units());
     }
@@ -198,11 +210,15 @@ final class AgreementPlay extends WorkBench {
         WorkItem[] items = random.nextInt(12) == 0
                 ? new WorkItem[] {WorkItem.milestone(random.nextInt(3))}
                 : new WorkItem[] {WorkItem.rate(0, anyQuantity(1_500)), WorkItem.rate(1, anyQuantity(30_000))};
-        prepare(entry(period, "worker " + random.nextInt(8), items), deal.terms().supplier());
+        prepare(
+                entry(period, "worker " + random.nextInt(8), items),
+                deal.terms().supplier());
     }
 
     private long anyQuantity(long bound) {
-        return random.nextInt(25) == 0 ? any(List.of(0L, -1L, 100_000_000L, Long.MAX_VALUE)) : 1 + random.nextLong(bound);
+        return random.nextInt(25) == 0
+                ? any(List.of(0L, -1L, 100_000_000L, Long.MAX_VALUE))
+                : 1 + random.nextLong(bound);
     }
 
     private void prepareCredit() throws ContractRevert {
@@ -210,7 +226,8 @@ final class AgreementPlay extends WorkBench {
         if (found.isPresent()) {
             boolean isWhole = random.nextInt(3) == 0;
             WorkItem[] items = found.get().entry.items().stream()
-                    .map(item -> isWhole ? item : new WorkItem(item.kind(), item.index(), anyQuantity(item.hundredths())))
+                    .map(item ->
+                            isWhole ? item : new WorkItem(item.kind(), item.index(), anyQuantity(item.hundredths())))
                     .toArray(WorkItem[]::new);
             prepare(credit(found.get().entry.id(), items), found.get().terms.supplier());
         }
@@ -242,7 +259,8 @@ final class AgreementPlay extends WorkBench {
             List<Hash> ids = List.of(found.get().entry.id());
             boolean isRight = random.nextInt(8) > 0;
             Party buyer = found.get().terms.client();
-            assertThat(sendFor(buyer, isRight ? new AcknowledgeWork(ids) : new RejectLines(ids, true))).isEqualTo(buyer);
+            assertThat(sendFor(buyer, isRight ? new AcknowledgeWork(ids) : new RejectLines(ids, true)))
+                    .isEqualTo(buyer);
             PlayedBooks.move(found.get(), WorkState.APPROVED, isRight ? WorkState.ACKNOWLEDGED : WorkState.DISPUTED);
         }
     }
@@ -288,7 +306,8 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void suspendOrReinstate() throws ContractRevert {
-        Optional<Instant> suspended = bench.query(new PartyOf(outside)).orElseThrow().suspended();
+        Optional<Instant> suspended =
+                bench.query(new PartyOf(outside)).orElseThrow().suspended();
         if (suspended.isPresent()) {
             orderFor(outside, new ReinstateSupplier(outside, suspended.get()));
         } else {
@@ -348,12 +367,16 @@ final class AgreementPlay extends WorkBench {
 
     private Optional<PlayedWork> anyWork(Predicate<WorkState> fits) {
         Predicate<WorkState> wanted = isWrong() ? state -> true : fits;
-        List<PlayedWork> works = books.works.values().stream().filter(work -> wanted.test(work.state)).toList();
+        List<PlayedWork> works = books.works.values().stream()
+                .filter(work -> wanted.test(work.state))
+                .toList();
         return works.isEmpty() ? Optional.empty() : Optional.of(any(works));
     }
 
     private PlayedDeal anyDeal() {
-        return any(books.deals.values().stream().filter(deal -> !deal.versions.isEmpty()).toList());
+        return any(books.deals.values().stream()
+                .filter(deal -> !deal.versions.isEmpty())
+                .toList());
     }
 
     private List<PlayedDeal> running() {

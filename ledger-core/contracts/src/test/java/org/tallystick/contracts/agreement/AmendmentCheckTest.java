@@ -42,7 +42,8 @@ class AmendmentCheckTest extends WorkBench {
         amend(agreement, dearer);
         Hash before = accepted(hours("Anna"));
 
-        supplier.order(new SignTerms(supplier.party, agreement, 2, dearer.terms().hash()));
+        supplier.order(
+                new SignTerms(supplier.party, agreement, 2, dearer.terms().hash()));
 
         assertThat(work(billed(hours("Bram"))).amount()).isEqualTo(Amount.of(100_000));
         issue(work(before).entry());
@@ -60,7 +61,10 @@ class AmendmentCheckTest extends WorkBench {
         client.send(new DeclineTerms(client.party, agreement, 2, shown.terms().hash()));
         amend(agreement, draft().with(draft -> draft.rates = List.of(Decimal.ONE)));
 
-        assertReverts(new NoSuchProposal(), () -> supplier.order(new SignTerms(supplier.party, agreement, 2, shown.terms().hash())));
+        assertReverts(
+                new NoSuchProposal(),
+                () -> supplier.order(new SignTerms(
+                        supplier.party, agreement, 2, shown.terms().hash())));
         assertThat(agreement(agreement).version()).isEqualTo(1);
     }
 
@@ -95,7 +99,8 @@ class AmendmentCheckTest extends WorkBench {
 
         assertReverts(
                 new BelowAccepted(Amount.of(256_650)),
-                () -> supplier.order(new SignTerms(supplier.party, agreement, 2, lower.terms().hash())));
+                () -> supplier.order(new SignTerms(
+                        supplier.party, agreement, 2, lower.terms().hash())));
     }
 
     @Test
@@ -134,7 +139,8 @@ class AmendmentCheckTest extends WorkBench {
         supplier.order(new SignTerms(supplier.party, agreement, 2, moved.terms().hash()));
 
         assertThat(agreement(agreement).supplier()).isEqualTo(third.party);
-        assertReverts(new NotAParty(), () -> supplier.order(new EndAgreement(supplier.party, agreement, LocalDate.EPOCH)));
+        assertReverts(
+                new NotAParty(), () -> supplier.order(new EndAgreement(supplier.party, agreement, LocalDate.EPOCH)));
         assertNeedsRole(Agreement.CLERK, () -> prepared(hours("Anna")));
         third.send(preparing(third.teamLead, hours("Anna")));
     }

@@ -76,6 +76,7 @@ class ErrandsTest extends WorkBench {
         }
         accepted(hours(FEBRUARY, "Anna", 1));
 
-        assertThat(due()).containsExactly(new IssueInvoice(agreement, 1, JANUARY), new IssueInvoice(agreement, 1, FEBRUARY));
+        assertThat(due())
+                .containsExactly(new IssueInvoice(agreement, 1, JANUARY), new IssueInvoice(agreement, 1, FEBRUARY));
     }
 }

@@ -196,7 +196,8 @@ class InvoiceRulesTest extends WorkBench {
 
         accepted(credit(wrong, new WorkItem(ItemKind.MILESTONE, 0, 60)));
 
-        assertThat(work(billed(entry(MARCH, "", WorkItem.milestone(0)))).corrects()).contains(wrong);
+        assertThat(work(billed(entry(MARCH, "", WorkItem.milestone(0)))).corrects())
+                .contains(wrong);
         assertThat(totals()).isEqualTo(totals(0, 200_000, 100_000, 100_000));
     }
 }

@@ -25,34 +25,71 @@ class ParticularsFormTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0000000100123456700", "000000010012345670000", "0000000100123456700A", " 0000000100123456700", "12345678", "0000000100123456700٣"})
+    @ValueSource(
+            strings = {
+                "",
+                "0000000100123456700",
+                "000000010012345670000",
+                "0000000100123456700A",
+                " 0000000100123456700",
+                "12345678",
+                "0000000100123456700٣"
+            })
     void anOinHasExactlyTwentyDigits(String number) {
-        assertThat(faultOf("Delft", NumberKind.OIN, number, "", PartiesBench.IBAN)).contains(new WrongOin());
+        assertThat(faultOf("Delft", NumberKind.OIN, number, "", PartiesBench.IBAN))
+                .contains(new WrongOin());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1234567", "123456789", "1234567X", OIN})
     void aKvkNumberHasExactlyEight(String number) {
-        assertThat(faultOf("Delft", NumberKind.KVK, number, "", PartiesBench.IBAN)).contains(new WrongKvk());
+        assertThat(faultOf("Delft", NumberKind.KVK, number, "", PartiesBench.IBAN))
+                .contains(new WrongKvk());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {" ", "001234567B01", "nl001234567B01", "NL001234567C01", "NL00123456B01", "NL00123456XB01", "NL001234567B0X", "BE001234567B01"})
+    @ValueSource(
+            strings = {
+                " ",
+                "001234567B01",
+                "nl001234567B01",
+                "NL001234567C01",
+                "NL00123456B01",
+                "NL00123456XB01",
+                "NL001234567B0X",
+                "BE001234567B01"
+            })
     void aVatNumberIsDutch(String vat) {
-        assertThat(faultOf("Delft", NumberKind.OIN, OIN, vat, PartiesBench.IBAN)).contains(new WrongVatNumber());
+        assertThat(faultOf("Delft", NumberKind.OIN, OIN, vat, PartiesBench.IBAN))
+                .contains(new WrongVatNumber());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "NL", "NL91ABNA0417164301", "NL19ABNA0417164300", "nl91abna0417164300", "NL91 ABNA 0417 1643 00", "NL91ABNA041716430", "NL91ABNA04171643 0", "TR330006100519786457841326"})
+    @ValueSource(
+            strings = {
+                "",
+                "NL",
+                "NL91ABNA0417164301",
+                "NL19ABNA0417164300",
+                "nl91abna0417164300",
+                "NL91 ABNA 0417 1643 00",
+                "NL91ABNA041716430",
+                "NL91ABNA04171643 0",
+                "TR330006100519786457841326"
+            })
     void anIbanHasItsCheckDigitsAndIsWithinSepa(String iban) {
         assertThat(faultOf("Delft", NumberKind.OIN, OIN, "", iban)).contains(new WrongIban());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NL91ABNA0417164300", "BE68539007547034", "DE89370400440532013000", "FR1420041010050500013M02606"})
+    @ValueSource(
+            strings = {"NL91ABNA0417164300", "BE68539007547034", "DE89370400440532013000", "FR1420041010050500013M02606"
+            })
     void rightParticularsPass(String iban) {
-        assertThat(faultOf("Súdwest-Fryslân & <Co>", NumberKind.OIN, OIN, "", iban)).isEmpty();
-        assertThat(faultOf("'s-Hertogenbosch", NumberKind.KVK, "01234567", PartiesBench.VAT_NUMBER, iban)).isEmpty();
+        assertThat(faultOf("Súdwest-Fryslân & <Co>", NumberKind.OIN, OIN, "", iban))
+                .isEmpty();
+        assertThat(faultOf("'s-Hertogenbosch", NumberKind.KVK, "01234567", PartiesBench.VAT_NUMBER, iban))
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -46,7 +46,8 @@ class PartyRulesTest extends WorkBench {
 
         assertThat(bench.query(new ProfileOf(client.party, 1)).orElseThrow().particulars())
                 .contains(particulars(oin(1), VAT_NUMBER));
-        assertThat(bench.query(new PartyOf(client.party)).orElseThrow().version()).isEqualTo(2);
+        assertThat(bench.query(new PartyOf(client.party)).orElseThrow().version())
+                .isEqualTo(2);
         assertReverts(new OutOfDate(), () -> client.order(publishing(client, 2, oin(1))));
         assertReverts(new OutOfDate(), () -> client.order(publishing(client, 4, oin(1))));
     }
@@ -95,7 +96,9 @@ class PartyRulesTest extends WorkBench {
         approved(hours("Bram"));
         Amount taken = Amount.of(2 * TEN_HOURS);
 
-        assertReverts(new BelowAccepted(taken), () -> client.order(new SetYearBudget(client.party, 2027, taken.minus(Amount.of(1)))));
+        assertReverts(
+                new BelowAccepted(taken),
+                () -> client.order(new SetYearBudget(client.party, 2027, taken.minus(Amount.of(1)))));
         assertReverts(new WrongDates(), () -> client.order(new SetYearBudget(client.party, -1, taken)));
         assertReverts(new WrongPrices(), () -> client.order(new SetYearBudget(client.party, 2027, Amount.UNLIMITED)));
         assertReverts(new WrongParties(), () -> client.order(new SetYearBudget(outside, 2027, taken)));
@@ -109,12 +112,16 @@ class PartyRulesTest extends WorkBench {
         AdmitSupplier admit = new AdmitSupplier(outside, 1, outsideKey, hash("particulars"), true);
         assertNeedsRole(Agreement.SIGNATORY, () -> client.send(admit));
         assertNeedsRole(Agreement.SIGNATORY, () -> supplier.order(admit));
-        assertReverts(new WrongParties(), () -> client.order(new AdmitSupplier(client.party, 2, outsideKey, Hash.ZERO, true)));
-        assertReverts(new WrongParties(), () -> client.order(new PublishParticulars(outside, 1, particulars(oin(9), ""))));
+        assertReverts(
+                new WrongParties(),
+                () -> client.order(new AdmitSupplier(client.party, 2, outsideKey, Hash.ZERO, true)));
+        assertReverts(
+                new WrongParties(), () -> client.order(new PublishParticulars(outside, 1, particulars(oin(9), ""))));
 
         client.order(admit);
 
-        assertThat(bench.query(new ProfileOf(outside, 1)).orElseThrow().particulars()).isEmpty();
+        assertThat(bench.query(new ProfileOf(outside, 1)).orElseThrow().particulars())
+                .isEmpty();
         assertThat(bench.query(new SupplierWithKey(client.party, outsideKey))).contains(outside);
         assertThat(bench.query(new SupplierWithKey(supplier.party, outsideKey))).isEmpty();
         assertReverts(new OutOfDate(), () -> client.order(admit));
@@ -126,7 +133,8 @@ class PartyRulesTest extends WorkBench {
         Party second = Party.outside("delft", 18);
 
         assertReverts(new KeyTaken(), () -> client.order(new AdmitSupplier(second, 1, outsideKey, Hash.ZERO, true)));
-        assertReverts(new BothSides(), () -> client.order(new AdmitSupplier(second, 1, client.manager, Hash.ZERO, true)));
+        assertReverts(
+                new BothSides(), () -> client.order(new AdmitSupplier(second, 1, client.manager, Hash.ZERO, true)));
         third.order(new AdmitSupplier(Party.outside("leiden", 17), 1, outsideKey, Hash.ZERO, true));
     }
 
@@ -150,13 +158,15 @@ class PartyRulesTest extends WorkBench {
         assertReverts(new WrongParties(), () -> client.send(new SuspendSupplier(client.party)));
 
         client.send(new SuspendSupplier(outside));
-        ReinstateSupplier stale = new ReinstateSupplier(outside, outsideRow().suspended().orElseThrow());
+        ReinstateSupplier stale =
+                new ReinstateSupplier(outside, outsideRow().suspended().orElseThrow());
         client.send(new SuspendSupplier(outside));
         client.order(new AdmitSupplier(outside, 2, outsideKey, hash("another IBAN"), true));
 
         assertReverts(new SupplierSuspended(), () -> client.send(preparing(outsideKey, hours("Anna"))));
         assertReverts(new OutOfDate(), () -> client.order(stale));
-        ReinstateSupplier reinstate = new ReinstateSupplier(outside, outsideRow().suspended().orElseThrow());
+        ReinstateSupplier reinstate =
+                new ReinstateSupplier(outside, outsideRow().suspended().orElseThrow());
         assertNeedsRole(Agreement.SIGNATORY, () -> client.send(reinstate));
         client.order(reinstate);
         client.send(preparing(outsideKey, hours("Anna")));

@@ -39,7 +39,8 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
         for (Map.Entry<BudgetYear, Long> budget : books.budgets.entrySet()) {
             BudgetYear year = budget.getKey();
             List<PlayedWork> works = books.works.values().stream()
-                    .filter(work -> year.equals(new BudgetYear(work.terms.client(), work.entry.period().getYear())))
+                    .filter(work -> year.equals(new BudgetYear(
+                            work.terms.client(), work.entry.period().getYear())))
                     .toList();
             long reserved = sum(works, PlayedWork::reserved);
             long spent = sum(works, PlayedWork::spent);
@@ -55,8 +56,10 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
         long accepted = sum(works, work -> work.isAccepted() ? work.cents : 0);
         long credited = sum(works, work -> work.creditedCents);
         long waiting = sum(works, work -> work.state == WorkState.ACCEPTED ? work.cents : 0);
-        assertThat(row.totals()).isEqualTo(WorkBench.totals(reserved, accepted, credited, accepted - credited - waiting));
-        assertThat(reserved + accepted - credited).isLessThanOrEqualTo(deal.terms().maximum().units());
+        assertThat(row.totals())
+                .isEqualTo(WorkBench.totals(reserved, accepted, credited, accepted - credited - waiting));
+        assertThat(reserved + accepted - credited)
+                .isLessThanOrEqualTo(deal.terms().maximum().units());
         assertThat(row.lastDay()).isEqualTo(deal.lastDay());
     }
 
@@ -76,12 +79,16 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
         List<Hash> billed = new ArrayList<>();
         for (Map.Entry<Hash, PlayedWork> work : books.works.entrySet()) {
             WorkState state = work.getValue().state;
-            assertThat(bench.query(new WorkOf(work.getKey())).orElseThrow().state()).isEqualTo(state).isNotEqualTo(WorkState.ACCEPTED);
+            assertThat(bench.query(new WorkOf(work.getKey())).orElseThrow().state())
+                    .isEqualTo(state)
+                    .isNotEqualTo(WorkState.ACCEPTED);
             if (state == WorkState.BILLED) {
                 billed.add(work.getKey());
             }
         }
-        assertThat(invoices.stream().flatMap(invoice -> invoice.works().stream()).map(BilledWork::work))
+        assertThat(invoices.stream()
+                        .flatMap(invoice -> invoice.works().stream())
+                        .map(BilledWork::work))
                 .containsExactlyInAnyOrderElementsOf(billed);
         for (Hash id : books.deals.keySet()) {
             long net = invoices.stream()
@@ -106,14 +113,17 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
     }
 
     private void checkSums(Party supplier, InvoiceRow invoice) {
-        List<PlayedWork> works = invoice.works().stream().map(line -> books.works.get(line.work())).toList();
+        List<PlayedWork> works = invoice.works().stream()
+                .map(line -> books.works.get(line.work()))
+                .toList();
         AgreementTerms terms = works.get(0).terms;
         long net = sum(works, work -> work.cents);
         long tax = PlayedWork.part(net, terms.vat().percent().toBigDecimal());
         assertThat(List.of(invoice.net(), invoice.tax(), invoice.gross()))
                 .containsExactly(Amount.of(net), Amount.of(tax), Amount.of(net + tax));
         assertThat(List.of(invoice.client(), supplier)).containsExactly(terms.client(), terms.supplier());
-        assertThat(works).allMatch(work -> work.terms.equals(terms) && work.lowers.isPresent() == invoice.isCreditNote());
+        assertThat(works)
+                .allMatch(work -> work.terms.equals(terms) && work.lowers.isPresent() == invoice.isCreditNote());
     }
 
     private static long sum(List<PlayedWork> works, ToLongFunction<PlayedWork> cents) {

@@ -53,7 +53,8 @@ final class PlayedBooks {
         PlayedDeal deal = deals.computeIfAbsent(call.agreement(), PlayedDeal::new);
         assertThat(deal.proposal).isEmpty();
         deal.proposal = Optional.of(call.terms());
-        Set<Party> parties = new LinkedHashSet<>(List.of(call.terms().client(), call.terms().supplier()));
+        Set<Party> parties =
+                new LinkedHashSet<>(List.of(call.terms().client(), call.terms().supplier()));
         if (!deal.versions.isEmpty()) {
             parties.addAll(List.of(deal.terms().client(), deal.terms().supplier()));
         }
@@ -75,20 +76,26 @@ final class PlayedBooks {
     void ended(EndAgreement call, LocalDate today) {
         PlayedDeal deal = deals.get(call.agreement());
         assertThat(call.by()).isIn(deal.terms().client(), deal.terms().supplier());
-        deal.noticeEnd = Collections.max(List.of(call.lastDay(), today.plusDays(deal.terms().noticeDays())));
+        deal.noticeEnd = Collections.max(
+                List.of(call.lastDay(), today.plusDays(deal.terms().noticeDays())));
     }
 
     void prepared(WorkEntry entry, AccountId key, LocalDate today) {
         PlayedDeal deal = deals.get(entry.agreement());
-        PlayedWork work = new PlayedWork(entry, deal.versions.get(entry.version() - 1), entry.credits().map(works::get));
+        PlayedWork work = new PlayedWork(
+                entry, deal.versions.get(entry.version() - 1), entry.credits().map(works::get));
         if (entry.isCredit()) {
             assertThat(work.lowers.orElseThrow().state).isEqualTo(WorkState.BILLED);
         } else {
             assertThat(entry.version()).isEqualTo(deal.versions.size());
             assertThat(entry.period().atDay(1)).isBeforeOrEqualTo(today).isBeforeOrEqualTo(deal.lastDay());
         }
-        for (PlayedWork rival : worksOf(deal.id).filter(other -> other.place().equals(work.place())).toList()) {
-            assertThat(rival.state.isOpen() || rival.spent() > 0).as("stated twice").isFalse();
+        for (PlayedWork rival : worksOf(deal.id)
+                .filter(other -> other.place().equals(work.place()))
+                .toList()) {
+            assertThat(rival.state.isOpen() || rival.spent() > 0)
+                    .as("stated twice")
+                    .isFalse();
             if (rival.state == WorkState.DISPUTED || rival.state == WorkState.OUTDATED) {
                 rival.state = WorkState.CORRECTED;
             }
@@ -164,18 +171,27 @@ final class PlayedBooks {
             assertThat(key).isEqualTo(outsideKey);
             assertThat(isOutsideSuspended).isFalse();
         } else {
-            assertThat(staff.get(key)).as("the signer's function").isNotNull().extracting(Map.Entry::getValue).isEqualTo(party);
+            assertThat(staff.get(key))
+                    .as("the signer's function")
+                    .isNotNull()
+                    .extracting(Map.Entry::getValue)
+                    .isEqualTo(party);
         }
     }
 
     private AgreementTerms mandatesFor(PlayedWork work) {
         AgreementTerms now = deals.get(work.entry.agreement()).terms();
-        return now.client().equals(work.terms.client()) && now.supplier().equals(work.terms.supplier()) ? now : work.terms;
+        return now.client().equals(work.terms.client()) && now.supplier().equals(work.terms.supplier())
+                ? now
+                : work.terms;
     }
 
     private void requireMandate(PlayedWork work, AccountId key, SigningLimits limits) {
-        Map<String, Amount> mandates = Map.of(Agreement.BUDGET_HOLDER, limits.budgetHolder(), Agreement.MANAGER, limits.manager());
-        assertThat(work.cents).isLessThanOrEqualTo(mandates.getOrDefault(staff.get(key).getKey(), Amount.ZERO).units());
+        Map<String, Amount> mandates =
+                Map.of(Agreement.BUDGET_HOLDER, limits.budgetHolder(), Agreement.MANAGER, limits.manager());
+        assertThat(work.cents)
+                .isLessThanOrEqualTo(mandates.getOrDefault(staff.get(key).getKey(), Amount.ZERO)
+                        .units());
         assertThat(work.signers).doesNotContain(key);
         work.signers.add(key);
     }

@@ -49,7 +49,8 @@ final class PlayedWork {
     }
 
     private long centsOf(WorkItem item) {
-        long before = lowers.map(work -> work.creditedHundredths.getOrDefault(item.index(), 0L)).orElse(0L);
+        long before = lowers.map(work -> work.creditedHundredths.getOrDefault(item.index(), 0L))
+                .orElse(0L);
         long price = priceOf(item);
         return part(price, BigDecimal.valueOf(before + item.hundredths())) - part(price, BigDecimal.valueOf(before));
     }
@@ -58,7 +59,8 @@ final class PlayedWork {
         if (item.kind() == ItemKind.MILESTONE) {
             return terms.milestones().get(item.index()).units();
         }
-        long price = terms.rates().get(item.index()).toBigDecimal().movePointRight(2).longValueExact();
+        long price =
+                terms.rates().get(item.index()).toBigDecimal().movePointRight(2).longValueExact();
         for (int year = terms.indexing().baseYear(); year < entry.period().getYear(); year++) {
             price = part(price, terms.indexing().percent().toBigDecimal().add(BigDecimal.valueOf(100)));
         }

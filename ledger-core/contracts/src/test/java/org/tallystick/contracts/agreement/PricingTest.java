@@ -34,7 +34,15 @@ class PricingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8555,50,4278", "8555,25,2139", "23,1250,288", "1,49,0", "1,50,1", "5,50,3", "1000000000,100000000,1000000000000000"})
+    @CsvSource({
+        "8555,50,4278",
+        "8555,25,2139",
+        "23,1250,288",
+        "1,49,0",
+        "1,50,1",
+        "5,50,3",
+        "1000000000,100000000,1000000000000000"
+    })
     void aLineIsRoundedOnceAndHalfAwayFromZero(long price, long hundredths, long cents) {
         assertThat(WorkItem.rate(0, hundredths).at(Amount.of(price))).isEqualTo(Amount.of(cents));
     }
@@ -42,14 +50,16 @@ class PricingTest {
     @ParameterizedTest
     @CsvSource({"21,50,11", "21,250,53", "9,50,5", "5.5,100,6", "21,2,0", "0,999,0", "100,1000000000000,1000000000000"})
     void soIsVat(String percent, long net, long tax) {
-        assertThat(new Vat(VatCategory.S, Decimal.parse(percent)).on(Amount.of(net))).isEqualTo(Amount.of(tax));
+        assertThat(new Vat(VatCategory.S, Decimal.parse(percent)).on(Amount.of(net)))
+                .isEqualTo(Amount.of(tax));
     }
 
     @Test
     void ratesRiseEachYearAfterTheBaseYearAndMilestonesDoNot() throws ContractRevert {
         draft.indexing = new Indexing(Decimal.parse("3.25"), 2027);
 
-        assertThat(IntStream.rangeClosed(2026, 2030).mapToObj(year -> draft.terms().price(0, year).units()))
+        assertThat(IntStream.rangeClosed(2026, 2030)
+                        .mapToObj(year -> draft.terms().price(0, year).units()))
                 .containsExactly(8_555L, 8_555L, 8_833L, 9_120L, 9_416L);
         assertThat(Pricing.total(priced(2029, WorkItem.rate(0, 200)))).isEqualTo(Amount.of(18_240));
         assertThat(Pricing.total(priced(2029, WorkItem.milestone(1)))).isEqualTo(Amount.of(50_000));
@@ -59,7 +69,9 @@ class PricingTest {
     void theLargestStatementAtTheHighestIndexedRatesDoesNotOverflow() throws ContractRevert {
         draft.rates = Collections.nCopies(16, Decimal.of(10_000_000));
         draft.indexing = new Indexing(Decimal.of(25), 2007);
-        WorkItem[] items = IntStream.range(0, 16).mapToObj(rate -> WorkItem.rate(rate, 100_000_000)).toArray(WorkItem[]::new);
+        WorkItem[] items = IntStream.range(0, 16)
+                .mapToObj(rate -> WorkItem.rate(rate, 100_000_000))
+                .toArray(WorkItem[]::new);
 
         assertThat(draft.terms().fault()).isEmpty();
         assertThat(Pricing.total(priced(2027, items)).units()).isGreaterThan(1_000_000_000_000_000_000L);

@@ -2,9 +2,11 @@ package org.tallystick.contracts.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
 import org.tallystick.contracts.agreement.InvoiceRecords.CreditLeftOut;
@@ -19,6 +21,7 @@ import org.tallystick.contracts.agreement.InvoiceRecords.WrongSum;
 import org.tallystick.contracts.agreement.TermsRecords.NoSuchProposal;
 import org.tallystick.contracts.agreement.TermsRecords.NotAParty;
 import org.tallystick.contracts.agreement.TermsRecords.OutOfDate;
+import org.tallystick.contracts.agreement.TermsRecords.ProposalsOpen;
 import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.model.Amount;
@@ -68,6 +71,22 @@ class SettlementRulesTest extends BooksBench {
         payPlainly(gross, first);
         assertReverts(new PaidAlready(), () -> payPlainly(gross, first));
         assertReverts(new PaidAlready(), () -> sign(supplier, 0, plan(true, gross, first)));
+    }
+
+    @Test
+    void aMemberCannotBuryAnotherInNettings() throws ContractRevert {
+        SettlementPlan plan = plan(true, gross, first);
+        Call<?>[] proposals = Collections.nCopies(32, new SettleInvoices(client.party, 0, plan))
+                .toArray(Call<?>[]::new);
+        bench.orderAll(client.office, proposals);
+        bench.orderAll(client.office, proposals);
+        assertReverts(new ProposalsOpen(), () -> sign(client, 0, plan));
+
+        supplier.send(new DeclineNetting(supplier.party, 1));
+        sign(client, 0, plan);
+        assertReverts(new ProposalsOpen(), () -> propose(draft()));
+        sign(supplier, 2, plan);
+        propose(draft());
     }
 
     @Test

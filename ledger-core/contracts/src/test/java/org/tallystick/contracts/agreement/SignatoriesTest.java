@@ -79,7 +79,9 @@ class SignatoriesTest extends WorkBench {
         approveBy(supplier.budgetHolder, entry.id());
 
         assertReverts(new NotInFunction(client.party), () -> acceptBy(client.teamLead, entry.id()));
-        assertReverts(new NotInFunction(client.party), () -> client.send(deciding(client.teamLead, WorkDecision.DISPUTE, entry.id())));
+        assertReverts(
+                new NotInFunction(client.party),
+                () -> client.send(deciding(client.teamLead, WorkDecision.DISPUTE, entry.id())));
     }
 
     @Test
@@ -114,7 +116,8 @@ class SignatoriesTest extends WorkBench {
 
         for (AccountId key : List.of(supplier.clerk, client.manager, third.manager, stranger)) {
             assertReverts(new NotInFunction(supplier.party), () -> supplier.send(preparing(key, hours("Bram"))));
-            assertReverts(new NotInFunction(supplier.party), () -> supplier.send(deciding(key, WorkDecision.WITHDRAW, work)));
+            assertReverts(
+                    new NotInFunction(supplier.party), () -> supplier.send(deciding(key, WorkDecision.WITHDRAW, work)));
         }
         for (AccountId key : List.of(client.clerk, supplier.manager, third.manager, stranger)) {
             assertReverts(new NotInFunction(client.party), () -> acceptBy(key, work));

@@ -88,7 +88,8 @@ class SilenceRulesTest extends WorkBench {
         assertThat(work(changed).objection().orElseThrow().ground()).isEqualTo(DisputeGround.LINES_DIFFER);
         assertThat(totals()).isEqualTo(WorkTotals.NONE);
         Hash again = acknowledged(hours("Anna"));
-        assertReverts(new WrongWorkState(WorkState.ACKNOWLEDGED), () -> client.send(new RejectLines(List.of(again), true)));
+        assertReverts(
+                new WrongWorkState(WorkState.ACKNOWLEDGED), () -> client.send(new RejectLines(List.of(again), true)));
     }
 
     @Test
@@ -162,7 +163,8 @@ class SilenceRulesTest extends WorkBench {
         begin(draft -> draft.supplier = outside);
         WorkEntry entry = hours("Anna");
         List<Hash> works = List.of(entry.id());
-        bench.callAll(client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
+        bench.callAll(
+                client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
 
         client.send(new SuspendSupplier(outside));
         goTo("2027-04-01");

@@ -70,7 +70,8 @@ class TermsFormTest {
 
     @Test
     void aRateHasNoFractionOfACent() {
-        assertThat(faultOf(draft -> draft.rates = List.of(Decimal.parse("85.5500")))).isEmpty();
+        assertThat(faultOf(draft -> draft.rates = List.of(Decimal.parse("85.5500"))))
+                .isEmpty();
         assertFaults(
                 new FractionOfCent(),
                 draft -> draft.rates = List.of(Decimal.ONE, Decimal.parse("85.555")),
@@ -101,7 +102,23 @@ class TermsFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"S,21,true", "S,5.5,true", "S,0,false", "S,-21,false", "S,100.01,false", "S,21.001,false", "Z,0,true", "Z,9,false", "E,0,true", "E,21,false", "AE,0,true", "AE,21,false", "O,0,true", "O,21,false", "O,-1,false"})
+    @CsvSource({
+        "S,21,true",
+        "S,5.5,true",
+        "S,0,false",
+        "S,-21,false",
+        "S,100.01,false",
+        "S,21.001,false",
+        "Z,0,true",
+        "Z,9,false",
+        "E,0,true",
+        "E,21,false",
+        "AE,0,true",
+        "AE,21,false",
+        "O,0,true",
+        "O,21,false",
+        "O,-1,false"
+    })
     void onlyTaxedWorkHasAPercentage(VatCategory category, String percent, boolean isRight) {
         assertThat(faultOf(draft -> draft.vat = new Vat(category, Decimal.parse(percent))))
                 .isEqualTo(isRight ? Optional.empty() : Optional.of(new WrongVat()));
@@ -119,7 +136,12 @@ class TermsFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MONTH,2028-02-10,2028-02,2028-02-29", "QUARTER,2027-03-31,2027-01,2027-03-31", "QUARTER,2027-04-01,2027-04,2027-06-30", "QUARTER,2027-12-31,2027-10,2027-12-31"})
+    @CsvSource({
+        "MONTH,2028-02-10,2028-02,2028-02-29",
+        "QUARTER,2027-03-31,2027-01,2027-03-31",
+        "QUARTER,2027-04-01,2027-04,2027-06-30",
+        "QUARTER,2027-12-31,2027-10,2027-12-31"
+    })
     void aPeriodIsNamedByItsFirstMonthAndStaysInItsYear(Cycle cycle, LocalDate day, YearMonth period, LocalDate end) {
         assertThat(cycle.periodOf(day)).isEqualTo(period);
         assertThat(cycle.endOf(YearMonth.from(day))).isEqualTo(end);

@@ -46,7 +46,8 @@ class TermsRulesTest extends PartiesBench {
     void anAgreementIsInForceOnceBothHaveSignedTheSameHash() throws ContractRevert {
         Hash id = propose(draft());
         assertThat(phase(id, "2027-03-10")).isEqualTo(AgreementPhase.PROPOSED);
-        assertThat(bench.query(new TermsOf(id, 1)).orElseThrow().awaits(supplier.party)).isTrue();
+        assertThat(bench.query(new TermsOf(id, 1)).orElseThrow().awaits(supplier.party))
+                .isTrue();
         assertReverts(new NoSuchProposal(), () -> supplier.order(new SignTerms(supplier.party, id, 1, hash("other"))));
         assertReverts(new NoSuchProposal(), () -> supplier.order(new SignTerms(supplier.party, id, 2, id)));
 
@@ -96,20 +97,27 @@ class TermsRulesTest extends PartiesBench {
     @Test
     void anIdCannotBeSquattedOrUsedAgain() throws ContractRevert {
         DraftTerms honest = draft();
-        AgreementTerms squatters = draft().with(draft -> draft.supplier = third.party).terms();
-        assertReverts(new OutOfDate(), () -> third.order(new ProposeTerms(third.party, honest.terms().hash(), 1, squatters)));
+        AgreementTerms squatters =
+                draft().with(draft -> draft.supplier = third.party).terms();
+        assertReverts(
+                new OutOfDate(),
+                () -> third.order(new ProposeTerms(third.party, honest.terms().hash(), 1, squatters)));
 
         Hash id = agree(honest);
 
         assertReverts(new OutOfDate(), () -> propose(honest));
-        assertReverts(new OutOfDate(), () -> client.order(new ProposeTerms(client.party, id, Integer.MIN_VALUE, honest.terms())));
+        assertReverts(
+                new OutOfDate(),
+                () -> client.order(new ProposeTerms(client.party, id, Integer.MIN_VALUE, honest.terms())));
     }
 
     @Test
     void termsWithAFaultOrAnUnknownPartyAreRefusedByName() {
         Party unknown = new Party("atlantis");
 
-        assertReverts(new FractionOfCent(), () -> propose(draft().with(draft -> draft.rates = List.of(Decimal.parse("0.235")))));
+        assertReverts(
+                new FractionOfCent(),
+                () -> propose(draft().with(draft -> draft.rates = List.of(Decimal.parse("0.235")))));
         assertReverts(new UnknownParty(unknown), () -> propose(draft().with(draft -> draft.supplier = unknown)));
         assertReverts(new UnknownParty(outside), () -> propose(draft().with(draft -> draft.supplier = outside)));
     }
@@ -157,7 +165,9 @@ class TermsRulesTest extends PartiesBench {
         for (int order = 0; order < 3; order++) {
             bench.orderAll(
                     client.office,
-                    IntStream.range(0, 21).mapToObj(unused -> ProposeTerms.first(client.party, draft().terms())).toArray(Call<?>[]::new));
+                    IntStream.range(0, 21)
+                            .mapToObj(unused -> ProposeTerms.first(client.party, draft().terms()))
+                            .toArray(Call<?>[]::new));
         }
 
         assertReverts(new ProposalsOpen(), () -> propose(draft()));
@@ -174,13 +184,17 @@ class TermsRulesTest extends PartiesBench {
         SignTerms sign = new SignTerms(outside, id, 1, id);
         assertReverts(new NotAParty(), () -> client.order(sign));
         assertReverts(new NotAParty(), () -> asOutside(stranger, sign));
-        assertReverts(new NotAParty(), () -> client.order(ProposeTerms.first(outside, draft().with(draft -> draft.supplier = outside).terms())));
+        assertReverts(
+                new NotAParty(),
+                () -> client.order(ProposeTerms.first(
+                        outside, draft().with(draft -> draft.supplier = outside).terms())));
 
         asOutside(outsideKey, sign);
         asOutside(outsideKey, new EndAgreement(outside, id, LocalDate.parse("2027-06-30")));
 
         assertThat(agreement(id).notice().orElseThrow().by()).isEqualTo(outside);
-        assertReverts(new NotAParty(), () -> asOutside(outsideKey, new EndAgreement(client.party, id, LocalDate.EPOCH)));
+        assertReverts(
+                new NotAParty(), () -> asOutside(outsideKey, new EndAgreement(client.party, id, LocalDate.EPOCH)));
     }
 
     @Test
@@ -195,7 +209,8 @@ class TermsRulesTest extends PartiesBench {
 
         LocalDate end = LocalDate.parse("2027-04-09");
         assertThat(agreement(id).lastDay()).isEqualTo(end);
-        assertReverts(new AfterEnd(end), () -> client.order(new EndAgreement(client.party, id, LocalDate.of(9999, 12, 31))));
+        assertReverts(
+                new AfterEnd(end), () -> client.order(new EndAgreement(client.party, id, LocalDate.of(9999, 12, 31))));
     }
 
     @Test

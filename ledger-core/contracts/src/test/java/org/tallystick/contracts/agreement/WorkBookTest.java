@@ -78,30 +78,33 @@ class WorkBookTest extends WorkBench {
 
         amend(agreement, draft(), supplier);
 
-        System.out.println("UNITS outdate " + bench.receipt());
         assertThat(totals()).isEqualTo(WorkTotals.NONE);
         prepared(hours("Anna"));
     }
 
     @Test
-    void noAmountOfAcceptedWorkIsTooMuchToBill() throws ContractRevert {
+    void unbilledStatementsAreBoundedSoThatNothingBlocksAnInvoiceNotEvenAfterTheCutOff() throws ContractRevert {
         begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
-        client.send(deciding(client.manager, WorkDecision.ACCEPT, approvedAtLargest(0)));
-        System.out.println("UNITS accept " + bench.receipt());
-        WorkEntry last = work(accepted(hours("Anna"))).entry();
+        for (int call = 0; call < WorkBook.MAX_UNBILLED / Agreement.MAX_WORKS; call++) {
+            client.send(deciding(client.manager, WorkDecision.ACCEPT, approvedAtLargest(call)));
+        }
+        assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
+        issue(hours("Anna"));
+        prepared(hours("Anna"));
+        goTo("2028-06-01");
 
-        issue(last);
-        System.out.println("UNITS issue " + bench.receipt());
-        issue(last);
+        issue(hours("Anna"));
 
-        assertThat(bench.query(new InvoiceOf(new InvoiceId(supplier.party, 2027, 1))).orElseThrow().works())
-                .hasSize(Agreement.MAX_WORKS);
-        assertThat(totals().unbilled()).isEqualTo(Amount.ZERO);
+        InvoiceId second = new InvoiceId(supplier.party, 2028, 1);
+        assertThat(bench.query(new InvoiceOf(second)).orElseThrow().works()).hasSize(Agreement.MAX_WORKS);
+        assertThat(totals().billed()).isEqualTo(Amount.of(2L * Agreement.MAX_WORKS * 1_600));
     }
 
     /** As many statements as one call takes, each with as many items as it can have. */
     private Hash[] approvedAtLargest(int call) throws ContractRevert {
-        WorkItem[] items = IntStream.range(0, 16).mapToObj(rate -> WorkItem.rate(rate, 100)).toArray(WorkItem[]::new);
+        WorkItem[] items = IntStream.range(0, 16)
+                .mapToObj(rate -> WorkItem.rate(rate, 100))
+                .toArray(WorkItem[]::new);
         WorkEntry[] entries = new WorkEntry[Agreement.MAX_WORKS];
         for (int i = 0; i < entries.length; i++) {
             entries[i] = entry(JANUARY, "worker " + call + " " + i, items);

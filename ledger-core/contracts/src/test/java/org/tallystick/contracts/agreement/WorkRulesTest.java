@@ -97,8 +97,10 @@ class WorkRulesTest extends WorkBench {
         assertReverts(new WrongVerdict(), () -> decide(WorkDecision.ACCEPT, both, TEN_HOURS, none));
         assertReverts(new WrongVerdict(), () -> decide(WorkDecision.ACCEPT, List.of(), 0, none));
         assertReverts(new WrongVerdict(), () -> decide(WorkDecision.DISPUTE, both, 2 * TEN_HOURS, none));
-        assertReverts(new WrongVerdict(), () -> decide(WorkDecision.ACCEPT, both, 2 * TEN_HOURS, Optional.of(TOO_MANY)));
-        assertReverts(new WrongWorkState(WorkState.ACCEPTED), () -> decide(WorkDecision.ACCEPT, twice, 2 * TEN_HOURS, none));
+        assertReverts(
+                new WrongVerdict(), () -> decide(WorkDecision.ACCEPT, both, 2 * TEN_HOURS, Optional.of(TOO_MANY)));
+        assertReverts(
+                new WrongWorkState(WorkState.ACCEPTED), () -> decide(WorkDecision.ACCEPT, twice, 2 * TEN_HOURS, none));
         assertReverts(new NoWork(), () -> decide(WorkDecision.ACCEPT, List.of(Hash.ZERO), 1, none));
         decide(WorkDecision.ACCEPT, both, 2 * TEN_HOURS, none);
         assertThat(totals()).isEqualTo(totals(0, 2 * TEN_HOURS, 0, 0));
@@ -151,7 +153,8 @@ class WorkRulesTest extends WorkBench {
         client.order(new EndAgreement(client.party, agreement, LocalDate.parse("2027-04-30")));
         goTo("2027-06-01");
 
-        assertReverts(new AfterEnd(LocalDate.parse("2027-04-30")), () -> prepared(hours(YearMonth.of(2027, 5), "Anna", 1)));
+        assertReverts(
+                new AfterEnd(LocalDate.parse("2027-04-30")), () -> prepared(hours(YearMonth.of(2027, 5), "Anna", 1)));
         billed(hours(YearMonth.of(2027, 4), "Anna", 1));
     }
 
