@@ -1,71 +1,122 @@
 package org.tallystick.examples.municipality.invoices;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.application.Lists;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsId;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.Dates;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceProgress;
 import org.tallystick.model.Hash;
 
 /** Lists the invoices and credit notes of a party from the projection. Safe for use by several threads; methods block. */
 public record InvoiceBook(Organisation organisation) {
-    private static final String COLUMNS =
-            "select supplier_name, year_, number, client_name, agreement, version, issued,"
-                    + " pay_by, first_day, last_day, credits_year, credits_number, net, gross from ledger_agreement_invoices";
+    private static final String OF_SIDE = """
+            select i.supplier_name, i.year_, i.number, i.client_name, i.agreement, i.version, i.issued, i.pay_by,
+              i.first_day, i.last_day, i.credits_year, i.credits_number, i.net, i.gross, d.settlement,
+              d.client_word_booked, d.client_word_paid, d.supplier_word_booked, d.supplier_word_paid
+            from ledger_agreement_invoices i join ledger_agreement_dues d
+              on d.supplier_name = i.supplier_name and d.year_ = i.year_ and d.number = i.number
+            where i.%s = ?""";
 
-    /** The figures of an invoice. The amounts of a credit note are below zero. */
+    /**
+     * The figures of an invoice, as one party sees them. The amounts of a credit note are below zero.
+     *
+     * @param paid of the gross amount: what the creditor says it has got, or what the party says it has paid
+     * @param isUnderway whether its payment is ordered, or the debtor says that it has paid
+     */
     public record InvoiceEntry(
             InvoiceId id,
             Party client,
             TermsId terms,
-            LocalDate issued,
-            LocalDate payBy,
-            LocalDate firstDay,
-            LocalDate lastDay,
+            Dates dates,
             Optional<InvoiceId> credits,
             long net,
             long gross,
-            InvoiceProgress progress) {}
+            long paid,
+            boolean isBooked,
+            boolean isUnderway) {
+        /** What is paid, without VAT. */
+        public long paidNet() {
+            BigDecimal share = BigDecimal.valueOf(net).multiply(BigDecimal.valueOf(paid));
+            return share.divide(BigDecimal.valueOf(gross), 0, RoundingMode.HALF_UP).longValueExact();
+        }
+    }
+
+    /**
+     * An invoice on the node's day.
+     *
+     * @param overdue what should have been paid by now, with VAT and less its open credit notes
+     */
+    public record InvoiceStanding(InvoiceEntry entry, InvoiceProgress progress, long overdue) {}
 
     /** All that a party has sent or got, the newest first. */
-    public List<InvoiceEntry> of(Party party) {
-        Lists lists = organisation.kit().lists();
+    public List<InvoiceStanding> of(Party party) {
         // Two queries, since H2 uses no index for a condition with "or".
-        return Stream.of("supplier_name", "client_name")
-                .flatMap(side -> lists.select(COLUMNS + " where " + side + " = ?", this::entry, party.name()).stream())
-                .sorted(Comparator.comparing(InvoiceEntry::issued)
+        List<InvoiceEntry> entries = Stream.of("supplier_name", "client_name")
+                .flatMap(side -> organisation.kit().lists().select(OF_SIDE.formatted(side), row -> entry(party, row), party.name()).stream())
+                .sorted(Comparator.comparing((InvoiceEntry entry) -> entry.dates().issued())
                         .thenComparing(entry -> entry.id().supplier().name())
                         .thenComparing(entry -> entry.id().number())
                         .reversed())
                 .toList();
+        Map<InvoiceId, Long> open = new HashMap<>();
+        entries.forEach(entry -> open.merge(entry.credits().orElse(entry.id()), entry.gross() - entry.paid(), Long::sum));
+        LocalDate today = organisation.today();
+        return entries.stream()
+                .map(entry -> standing(party, entry, open.getOrDefault(entry.id(), 0L), today))
+                .toList();
     }
 
-    private InvoiceEntry entry(ResultSet row) throws SQLException {
+    /** A client that has ordered the payment has done its part. A supplier waits for the money itself. */
+    private static InvoiceStanding standing(Party party, InvoiceEntry entry, long open, LocalDate today) {
+        boolean hasOrdered = entry.isUnderway() && entry.client().equals(party);
+        if (entry.paid() == entry.gross()) {
+            return new InvoiceStanding(entry, InvoiceProgress.PAID, 0);
+        } else if (open > 0 && today.isAfter(entry.dates().due()) && !hasOrdered) {
+            return new InvoiceStanding(entry, InvoiceProgress.OVERDUE, open);
+        } else if (entry.isUnderway()) {
+            return new InvoiceStanding(entry, InvoiceProgress.UNDERWAY, 0);
+        }
+        return new InvoiceStanding(entry, entry.isBooked() ? InvoiceProgress.BOOKED : InvoiceProgress.ISSUED, 0);
+    }
+
+    private static InvoiceEntry entry(Party party, ResultSet row) throws SQLException {
         Party supplier = new Party(row.getString("supplier_name"));
         int credited = row.getInt("credits_number");
-        Optional<InvoiceId> credits = credited == 0
-                ? Optional.empty()
-                : Optional.of(new InvoiceId(supplier, row.getInt("credits_year"), credited));
-        int sign = credits.isPresent() ? -1 : 1;
+        boolean isCreditNote = credited != 0;
+        // An outside supplier gives no word of its own, so it is shown its client's.
+        String own = supplier.equals(party) && !party.isOutside() ? "supplier_word" : "client_word";
+        long received = row.getLong(isCreditNote ? "client_word_paid" : "supplier_word_paid");
+        long sent = row.getLong(isCreditNote ? "supplier_word_paid" : "client_word_paid");
+        long gross = row.getLong("gross");
+        int sign = isCreditNote ? -1 : 1;
         return new InvoiceEntry(
                 new InvoiceId(supplier, row.getInt("year_"), row.getInt("number")),
                 new Party(row.getString("client_name")),
                 new TermsId(Hash.fromHex(row.getString("agreement")), row.getInt("version")),
-                row.getObject("issued", LocalDate.class),
-                row.getObject("pay_by", LocalDate.class),
-                row.getObject("first_day", LocalDate.class),
-                row.getObject("last_day", LocalDate.class),
-                credits,
+                new Dates(day(row, "issued"), day(row, "pay_by"), day(row, "first_day"), day(row, "last_day")),
+                isCreditNote
+                        ? Optional.of(new InvoiceId(supplier, row.getInt("credits_year"), credited))
+                        : Optional.empty(),
                 sign * row.getLong("net"),
-                sign * row.getLong("gross"),
-                InvoiceProgress.ISSUED);
+                sign * gross,
+                sign * Math.max(row.getLong(own + "_paid"), received),
+                row.getBoolean(own + "_booked"),
+                row.getLong("settlement") != 0 || sent == gross);
+    }
+
+    private static LocalDate day(ResultSet row, String column) throws SQLException {
+        return row.getObject(column, LocalDate.class);
     }
 }

@@ -14,12 +14,14 @@ import org.tallystick.model.Hash;
 public final class InvoiceOperations {
     private InvoiceOperations() {}
 
-    /** How far an invoice is, as the reader's party has noted it. */
+    /** How far an invoice is, as the reader's party sees it. */
     public enum InvoiceProgress {
         /** The contract has made it. */
         ISSUED,
         /** The party's financial system has booked it. */
         BOOKED,
+        /** Its payment is ordered, or the other side says that it has paid. */
+        UNDERWAY,
         /** It is not paid, and its last day has passed. */
         OVERDUE,
         /** It is paid, or settled by a netting. */
@@ -56,6 +58,7 @@ public final class InvoiceOperations {
             LocalDate lastDay,
             long net,
             long gross,
+            long paid,
             InvoiceProgress progress) {}
 
     /** An invoice or a credit note of the caller's party. */

@@ -13,6 +13,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.invoices.InvoiceBook.InvoiceEntry;
+import org.tallystick.examples.municipality.invoices.InvoiceBook.InvoiceStanding;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceList;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceProgress;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceView;
@@ -23,9 +24,9 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.WorkAccep
 /** What the pages show of a party's invoices. Safe for use by several threads; methods block. */
 record InvoiceViews(Organisation organisation, Invoices invoices) {
     InvoiceList list(Party party, ListInvoices asked) {
-        List<InvoiceEntry> all = new InvoiceBook(organisation).of(party);
+        List<InvoiceStanding> all = new InvoiceBook(organisation).of(party);
         List<Integer> years =
-                all.stream().map(entry -> entry.id().year()).distinct().sorted().toList();
+                all.stream().map(each -> each.entry().id().year()).distinct().sorted().toList();
         int latest = years.isEmpty() ? organisation.today().getYear() : years.get(years.size() - 1);
         int year = asked.year().orElse(latest);
         boolean isFiltered = asked.onlyOverdue() || asked.agreement().isPresent();
@@ -33,18 +34,19 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
         Map<TermsId, String> titles = new HashMap<>();
         Map<Party, String> names = new HashMap<>();
         List<ListedInvoice> listed = all.stream()
-                .filter(entry -> isFiltered || entry.id().year() == year)
-                .filter(entry -> !asked.onlyOverdue() || entry.progress() == InvoiceProgress.OVERDUE)
-                .filter(entry ->
-                        asked.agreement().map(entry.terms().agreement()::equals).orElse(true))
-                .map(entry -> listed(party, entry, titles, names))
+                .filter(each -> isFiltered || each.entry().id().year() == year)
+                .filter(each -> !asked.onlyOverdue() || each.progress() == InvoiceProgress.OVERDUE)
+                .filter(each ->
+                        asked.agreement().map(each.entry().terms().agreement()::equals).orElse(true))
+                .map(each -> listed(party, each, titles, names))
                 .toList();
         return new InvoiceList(year, years, listed);
     }
 
     private ListedInvoice listed(
-            Party party, InvoiceEntry entry, Map<TermsId, String> titles, Map<Party, String> names) {
+            Party party, InvoiceStanding standing, Map<TermsId, String> titles, Map<Party, String> names) {
         Agreements agreements = invoices.agreements();
+        InvoiceEntry entry = standing.entry();
         boolean isSent = entry.id().supplier().equals(party);
         return new ListedInvoice(
                 entry.id(),
@@ -55,28 +57,30 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
                         entry.terms(),
                         id -> agreements.titleOf(id.agreement(), id.version()).orElse("")),
                 names.computeIfAbsent(isSent ? entry.client() : entry.id().supplier(), agreements.directory()::nameOf),
-                entry.issued(),
-                entry.firstDay(),
-                entry.lastDay(),
+                entry.dates().issued(),
+                entry.dates().first(),
+                entry.dates().last(),
                 entry.net(),
                 entry.gross(),
-                entry.progress());
+                entry.paid(),
+standing.progress());
     }
 
     InvoiceView show(Party party, InvoiceId id) {
         InvoiceRow row = invoices.getFor(party, id);
-        List<InvoiceEntry> all = new InvoiceBook(organisation).of(party);
+        List<InvoiceStanding> all = new InvoiceBook(organisation).of(party);
         return new InvoiceView(
                 invoices.document(id),
                 row.agreement(),
                 all.stream()
-                        .filter(entry -> entry.id().equals(id))
-                        .map(InvoiceEntry::progress)
+                        .filter(each -> each.entry().id().equals(id))
+                        .map(InvoiceStanding::progress)
                         .findFirst()
                         .orElseThrow(),
                 row.credits(),
                 all.stream()
-                        .filter(entry -> entry.credits().equals(Optional.of(id)))
+                        .map(InvoiceStanding::entry)
+.filter(entry -> entry.credits().equals(Optional.of(id)))
                         .map(InvoiceEntry::id)
                         .toList(),
                 row.works().stream().map(InvoiceViews::acceptance).toList());

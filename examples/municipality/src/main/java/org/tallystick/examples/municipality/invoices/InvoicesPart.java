@@ -30,6 +30,7 @@ public final class InvoicesPart {
         Access readers = organisation.staffOrSuppliers();
 
         application.index("ledger_agreement_invoices", "client_name");
+        application.index("ledger_agreement_dues", "supplier_name", "year_", "number");
         application.index("ledger_agreement_works", "client_name");
         application.index("ledger_agreement_works", "supplier_name");
         application.every(BILLING_PAUSE, new Billing(organisation)::run);

@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 
 /** Finds the signed agreements of a party, with what a list shows of each. Safe for use by several threads; methods block. */
 public record PartyAgreements(Organisation organisation, Agreements agreements) {
-    private static final String LAST_VERSIONS = "select agreement, max(version) from ledger_agreement_versions"
+    private static final String VERSIONS = "select agreement, min(version), max(version) from ledger_agreement_versions"
             + " where state = 'SIGNED' and (terms_client_name = ? or terms_supplier_name = ?) group by agreement";
 
     /**
@@ -25,6 +25,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
      *
      * @param terms of the last version in which it is client or supplier
      * @param isTransferred whether another party has taken its place
+     * @param hasTakenOver whether it has taken another party's place
      * @param title empty if the words cannot be read
      */
     public record PartyAgreement(
@@ -33,8 +34,12 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
             AgreementTerms terms,
             boolean isClient,
             boolean isTransferred,
+            boolean hasTakenOver,
             String title,
             String counterpart) {}
+
+    /** The first and last version of an agreement in which a party is client or supplier. */
+    private record Membership(Hash agreement, int first, int last) {}
 
     /** In the order of their titles. */
     public List<PartyAgreement> of(Party party) {
@@ -43,31 +48,32 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
                 .kit()
                 .lists()
                 .select(
-                        LAST_VERSIONS,
-                        row -> new TermsId(Hash.fromHex(row.getString(1)), row.getInt(2)),
+                        VERSIONS,
+                        row -> new Membership(Hash.fromHex(row.getString(1)), row.getInt(2), row.getInt(3)),
                         party.name(),
                         party.name())
                 .stream()
-                .map(id -> read(party, id, names))
+                .map(membership -> read(party, membership, names))
                 .sorted(Comparator.comparing(PartyAgreement::title, String.CASE_INSENSITIVE_ORDER)
                         .thenComparing(agreement -> agreement.id().toHex()))
                 .toList();
     }
 
-    private PartyAgreement read(Party party, TermsId id, Map<Party, String> names) {
+    private PartyAgreement read(Party party, Membership membership, Map<Party, String> names) {
         Kit kit = organisation.kit();
-        AgreementRow row = kit.query(new AgreementOf(id.agreement())).orElseThrow();
-        AgreementTerms terms = kit.query(new TermsOf(id.agreement(), id.version()))
+        AgreementRow row = kit.query(new AgreementOf(membership.agreement())).orElseThrow();
+        AgreementTerms terms = kit.query(new TermsOf(membership.agreement(), membership.last()))
                 .orElseThrow()
                 .terms();
         boolean isClient = terms.client().equals(party);
         return new PartyAgreement(
-                id.agreement(),
+                membership.agreement(),
                 row,
                 terms,
                 isClient,
                 !row.client().equals(party) && !row.supplier().equals(party),
-                agreements.titleOf(id.agreement(), id.version()).orElse(""),
+membership.first() > 1,
+                agreements.titleOf(membership.agreement(), membership.last()).orElse(""),
                 names.computeIfAbsent(isClient ? terms.supplier() : terms.client(), agreements.directory()::nameOf));
     }
 }

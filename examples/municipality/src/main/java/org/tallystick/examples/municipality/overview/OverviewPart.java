@@ -2,11 +2,20 @@ package org.tallystick.examples.municipality.overview;
 
 import org.tallystick.application.Application.Definition;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
 
-/** What is agreed, done, billed and paid, and what waits. */
+/** The one screen that says how each agreement stands, and what waits for its reader. */
 public final class OverviewPart {
     private OverviewPart() {}
 
-    /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    /** Registers the operation of this package. */
+    public static void install(Organisation organisation, Definition application) {
+        Overviews overviews = new Overviews(organisation, new Agreements(organisation));
+        application.index("ledger_approvals_orders", "state", "office_scope");
+        application.read(
+                ShowOverview.class,
+                organisation.staffOrSuppliers(),
+                (show, request) -> overviews.of(Viewer.of(organisation, request), show.year()));
+    }
 }

@@ -17,6 +17,7 @@ export default {
 
   'progress.ISSUED': 'Open',
   'progress.BOOKED': 'Booked',
+  'progress.UNDERWAY': 'Being paid',
   'progress.OVERDUE': 'Overdue',
   'progress.PAID': 'Paid',
   'progress.settled': 'Settled',

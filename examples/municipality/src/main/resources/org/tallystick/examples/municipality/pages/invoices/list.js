@@ -33,6 +33,7 @@ import { t } from './texts.js';
  * @property {string} firstDay
  * @property {string} lastDay
  * @property {number} gross below zero for a credit note
+ * @property {number} paid
  * @property {Progress} progress
  */
 
@@ -78,7 +79,7 @@ function invoicesCard(name, counterpartTitle, rows) {
       show: (row) => progressBadge(row.progress, row.isCreditNote),
     },
   ];
-  const open = sum(rows.filter(({ progress }) => progress !== 'PAID').map(({ gross }) => gross));
+  const open = sum(rows.map(({ gross, paid }) => gross - paid));
   return card(
     null,
     spread(el('h2', name), el('span.soft', t('list.open', { amount: formatMoney(open) }))),

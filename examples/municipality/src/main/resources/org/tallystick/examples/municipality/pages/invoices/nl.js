@@ -17,6 +17,7 @@ export default {
 
   'progress.ISSUED': 'Open',
   'progress.BOOKED': 'Geboekt',
+  'progress.UNDERWAY': 'Betaling onderweg',
   'progress.OVERDUE': 'Te laat',
   'progress.PAID': 'Betaald',
   'progress.settled': 'Verrekend',

@@ -3,9 +3,9 @@
 import { badge, el, formatShortMonth, pathInRole } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** @typedef {'ISSUED' | 'BOOKED' | 'OVERDUE' | 'PAID'} Progress */
+/** @typedef {'ISSUED' | 'BOOKED' | 'UNDERWAY' | 'OVERDUE' | 'PAID'} Progress */
 
-const TONES = { ISSUED: 'warn', BOOKED: 'warn', OVERDUE: 'bad', PAID: 'good' };
+const TONES = { ISSUED: 'warn', BOOKED: 'warn', UNDERWAY: 'good', OVERDUE: 'bad', PAID: 'good' };
 
 /**
  * @param {Progress} progress

@@ -1,8 +1,10 @@
 // The screens that this folder adds to a role.
 /** @import { Screen } from '../kit/router.js' */
+import { drawOverview } from './overview.js';
+import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const contracts = {};
+export const contracts = { '': { tab: t('overview.title'), title: t('overview.title'), draw: drawOverview } };
 
 /** @type {Record<string, Screen>} */
-export const supplier = {};
+export const supplier = contracts;

@@ -1,0 +1,143 @@
+package org.tallystick.examples.municipality.overview;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementPhase;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
+import org.tallystick.model.Hash;
+
+/** The operation behind the start screen of staff and outside suppliers, and its answer. Amounts are cents. */
+public final class OverviewOperations {
+    private OverviewOperations() {}
+
+    /** The signed agreements of the caller's party, and what waits for the caller. {@code year} is that of chart and budget. */
+    public record ShowOverview(Optional<Integer> year) implements Operation.Read<Overview> {}
+
+    /**
+     * The answer.
+     *
+     * @param years that can be chosen
+     * @param budget of the caller's party as a client
+     * @param waiting the most urgent first
+     * @param nextStep on the way to a first invoice; empty once there is one
+     */
+    public record Overview(
+            LocalDate today,
+            int year,
+            List<Integer> years,
+            Optional<YearBudget> budget,
+            List<AgreementFigures> agreements,
+            List<Chore> waiting,
+            Optional<NextStep> nextStep) {}
+
+    /**
+     * An agreement as the caller's party sees it.
+     *
+     * @param isTransferred whether another party has taken the caller's place; then only the caller's own work counts
+     * @param months those of the chosen year that have work
+     */
+    public record AgreementFigures(
+            Hash id,
+            String title,
+            String counterpart,
+            boolean isClient,
+            AgreementPhase phase,
+            boolean isTransferred,
+            Figures figures,
+            List<MonthFigures> months) {}
+
+    /**
+     * The amounts of an agreement's whole life, without VAT and less credits. {@code agreed = done + byOthers + left}.
+     *
+     * @param done signed by the supplier and not refused; {@code awaiting} is the part that the client has not answered
+     * @param disputed disputed or outdated, and not yet corrected
+     * @param byOthers done for or by the party whose place the caller's has taken
+     */
+    public record Figures(
+            long agreed, long done, long awaiting, long disputed, long billed, long paid, long byOthers, long left) {}
+
+    /** The work of the period that begins in a month, from 1, and how much of it is billed and paid by now. */
+    public record MonthFigures(int month, long done, long billed, long paid) {}
+
+    /** The steps from nothing to a first invoice. */
+    public enum FirstStep {
+        /** Publish the organisation's particulars. */
+        PARTICULARS,
+        /** Propose terms, or wait for a proposal. */
+        PROPOSE,
+        /** Both sides sign the terms. */
+        SIGN,
+        /** The supplier states its work. */
+        STATE,
+        /** Both sides sign the statement, and the invoice follows. */
+        ACCEPT
+    }
+
+    /** The step that is next, and whether the caller can begin it. */
+    public record NextStep(FirstStep step, boolean isYours) {}
+
+    /** What can wait for a person, the most urgent first. */
+    public enum ChoreKind {
+        /** Silence accepts these statements after the day. */
+        ANSWER_NOTICE,
+        /** The financial system has refused entries. */
+        REFUSED_ENTRIES,
+        /** The financial system does not get its entries. */
+        STUCK_ENTRIES,
+        /** Invoices of others are overdue. */
+        PAY_OVERDUE,
+        /** A colleague's order waits. */
+        APPROVE_ORDER,
+        /** Another party has proposed terms. */
+        SIGN_TERMS,
+        /** Another party has proposed a netting. */
+        SIGN_NETTING,
+        /** The client has no budget for this year, so its suppliers can state nothing. */
+        SET_BUDGET,
+        /** The client accepts or disputes statements. */
+        ACCEPT_WORK,
+        /** The same for credits. */
+        ACCEPT_CREDIT,
+        /** A second person of the supplier approves statements. */
+        APPROVE_WORK,
+        /** The same for credits. */
+        APPROVE_CREDIT,
+        /** The client has disputed statements or credits. */
+        CORRECT_DISPUTED,
+        /** An amendment has outdated statements or credits. */
+        CORRECT_OUTDATED,
+        /** The period that begins on the day is over, and has no statement. */
+        STATE_WORK,
+        /** Own invoices are overdue. */
+        CHASE_OVERDUE
+    }
+
+    /**
+     * Things of one kind that wait for the caller.
+     *
+     * @param subject the id of the agreement or the order, if they belong to one
+     * @param title that of the agreement, the kind of the order, or the other party's name; may be empty
+     * @param day the last day to act, if there is one
+     */
+    public record Chore(
+            ChoreKind kind, Optional<Hash> subject, String title, int count, long cents, Optional<LocalDate> day) {
+        static Chore of(ChoreKind kind, int count, long cents) {
+            return new Chore(kind, Optional.empty(), "", count, cents, Optional.empty());
+        }
+
+        static Chore about(ChoreKind kind, Hash subject, String title, long cents) {
+            return new Chore(kind, Optional.of(subject), title, 1, cents, Optional.empty());
+        }
+
+        Chore on(LocalDate next) {
+            return new Chore(kind, subject, title, count, cents, Optional.of(next));
+        }
+
+        /** Both as one; they have the same kind, subject and day. */
+        Chore plus(Chore other) {
+            return new Chore(kind, subject, title, count + other.count, cents + other.cents, day);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.tallystick.examples.municipality.overview;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
+import org.tallystick.examples.municipality.overview.OverviewOperations.FirstStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
+import org.tallystick.model.Hash;
+
+/** Puts the overview together. Its cost grows with agreements and open statements, and only in SQL with all statements. */
+record Overviews(Organisation organisation, Agreements agreements) {
+    Overview of(Viewer viewer, Optional<Integer> chosen) {
+        LocalDate today = organisation.today();
+        Portfolio portfolio = Portfolio.read(organisation, agreements, viewer.party());
+        List<Integer> years = portfolio.years(today);
+        int year = chosen.filter(years::contains).orElse(today.getYear());
+        List<Chore> waiting = Stream.concat(
+                        new WorkChores(organisation, viewer, portfolio).all().stream(),
+                        new OfficeChores(organisation, agreements, viewer, portfolio).all().stream())
+                .sorted(Comparator.comparing(Chore::kind)
+                        .thenComparing(chore -> chore.day().orElse(LocalDate.MAX))
+                        .thenComparing(Chore::title))
+                .toList();
+        return new Overview(
+                today,
+                year,
+                years,
+                organisation.kit().query(new YearBudgetOf(viewer.party(), year)),
+                portfolio.figures(today, year),
+                waiting,
+                nextStep(viewer, portfolio));
+    }
+
+    private Optional<NextStep> nextStep(Viewer viewer, Portfolio portfolio) {
+        if (!portfolio.invoices().isEmpty()) {
+            return Optional.empty();
+        } else if (!portfolio.work().isEmpty()) {
+            return Optional.of(new NextStep(FirstStep.ACCEPT, false));
+        } else if (!portfolio.agreements().isEmpty()) {
+            boolean supplies = portfolio.agreements().stream().anyMatch(agreement -> !agreement.isClient());
+            return Optional.of(new NextStep(FirstStep.STATE, supplies));
+        } else if (agreements.idsOf(viewer.party()).stream().anyMatch(this::isProposed)) {
+            return Optional.of(new NextStep(FirstStep.SIGN, false));
+        }
+        boolean isPublished = agreements.directory().versionOf(viewer.party()) > 0;
+        FirstStep step = isPublished ? FirstStep.PROPOSE : FirstStep.PARTICULARS;
+        return Optional.of(new NextStep(step, viewer.isBudgetHolder()));
+    }
+
+    private boolean isProposed(Hash agreement) {
+        return organisation.kit().query(new AgreementOf(agreement)).orElseThrow().state() != TermsState.DECLINED;
+    }
+}

@@ -1,0 +1,94 @@
+// What waits for the reader, each with a link to the screen on which it is done.
+/** @import { Child } from '../../parts.js' */
+import { badge, card, disclosure, el, formatMoney, lines, link, pathInRole, spread, sum } from '../kit/kit.js';
+import { kindOf } from '../kit/oversight/parts.js';
+import { t } from './texts.js';
+
+/** @typedef {{kind: string, subject?: string, title: string, count: number, cents: number, day?: string}} Chore */
+
+/** More chores of one kind are folded into one line. */
+const MAX_UNFOLDED = 2;
+
+const URGENT = ['ANSWER_NOTICE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
+
+/** @param {Chore} chore */
+function pathOf({ kind, subject }) {
+  switch (kind) {
+    case 'APPROVE_ORDER':
+      return pathInRole('order', { id: subject });
+    case 'SIGN_TERMS':
+      return pathInRole('agreement', { id: subject });
+    case 'SET_BUDGET':
+      return pathInRole('organisation');
+    case 'REFUSED_ENTRIES':
+    case 'STUCK_ENTRIES':
+      return pathInRole('books');
+    case 'PAY_OVERDUE':
+    case 'SIGN_NETTING':
+      return pathInRole('payments');
+    case 'CHASE_OVERDUE':
+      return pathInRole('invoices', { only: 'overdue' });
+    default:
+      return pathInRole('statements', { agreement: subject });
+  }
+}
+
+/**
+ * @param {Chore[]} chores the most urgent first
+ * @param {string} today
+ * @returns {HTMLElement}
+ */
+export function waitingCard(chores, today) {
+  const kinds = [...new Set(chores.map(({ kind }) => kind))];
+  const items = kinds.flatMap((kind) => {
+    const ofKind = chores.filter((chore) => chore.kind === kind);
+    const rows = ofKind.map((chore) => choreLine(chore, today));
+    return rows.length > MAX_UNFOLDED ? [disclosure(summaryOf(ofKind, today), lines(rows))] : rows;
+  });
+  return card(t('waiting.title'), el('div.overview-waiting', lines(items, t('waiting.none'))));
+}
+
+/**
+ * @param {Chore} chore
+ * @param {string} today
+ */
+function choreLine(chore, today) {
+  const { kind, count, cents } = chore;
+  const action = link(pathOf(chore), t(`chore.${kind}`, { count }));
+  return spread([action, ' ', urgency(chore, today), el('div.soft', detailOf(chore))], amountOf(cents));
+}
+
+/**
+ * @param {Chore[]} chores of one kind, the earliest first
+ * @param {string} today
+ */
+function summaryOf(chores, today) {
+  const text = t(`chore.${chores[0].kind}`, { count: sum(chores.map(({ count }) => count)) });
+  const amount = amountOf(sum(chores.map(({ cents }) => cents)));
+  return el('span.overview-summary', el('span', text, ' ', urgency(chores[0], today)), amount);
+}
+
+/** @param {number} cents */
+function amountOf(cents) {
+  return cents > 0 && el('b', formatMoney(cents));
+}
+
+/**
+ * @param {Chore} chore
+ * @param {string} today
+ * @returns {Child}
+ */
+function urgency({ kind, day }, today) {
+  if (kind === 'ANSWER_NOTICE' && day) {
+    return badge('bad', day < today ? t('waiting.now') : t('waiting.until', { day }));
+  }
+  return URGENT.includes(kind) && badge('bad', t('waiting.urgent'));
+}
+
+/** @param {Chore} chore */
+function detailOf({ kind, title, day }) {
+  if (kind === 'APPROVE_ORDER') {
+    return kindOf({ kind: title });
+  }
+  return kind === 'STATE_WORK' ? t('waiting.periodFrom', { title, day }) : title;
+}
