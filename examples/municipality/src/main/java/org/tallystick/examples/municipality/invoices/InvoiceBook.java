@@ -49,7 +49,8 @@ public record InvoiceBook(Organisation organisation) {
         /** What is paid, without VAT. */
         public long paidNet() {
             BigDecimal share = BigDecimal.valueOf(net).multiply(BigDecimal.valueOf(paid));
-            return share.divide(BigDecimal.valueOf(gross), 0, RoundingMode.HALF_UP).longValueExact();
+            return share.divide(BigDecimal.valueOf(gross), 0, RoundingMode.HALF_UP)
+                    .longValueExact();
         }
     }
 
@@ -64,14 +65,21 @@ public record InvoiceBook(Organisation organisation) {
     public List<InvoiceStanding> of(Party party) {
         // Two queries, since H2 uses no index for a condition with "or".
         List<InvoiceEntry> entries = Stream.of("supplier_name", "client_name")
-                .flatMap(side -> organisation.kit().lists().select(OF_SIDE.formatted(side), row -> entry(party, row), party.name()).stream())
-                .sorted(Comparator.comparing((InvoiceEntry entry) -> entry.dates().issued())
+                .flatMap(side ->
+                        organisation
+                                .kit()
+                                .lists()
+                                .select(OF_SIDE.formatted(side), row -> entry(party, row), party.name())
+                                .stream())
+                .sorted(Comparator.comparing(
+                                (InvoiceEntry entry) -> entry.dates().issued())
                         .thenComparing(entry -> entry.id().supplier().name())
                         .thenComparing(entry -> entry.id().number())
                         .reversed())
                 .toList();
         Map<InvoiceId, Long> open = new HashMap<>();
-        entries.forEach(entry -> open.merge(entry.credits().orElse(entry.id()), entry.gross() - entry.paid(), Long::sum));
+        entries.forEach(
+                entry -> open.merge(entry.credits().orElse(entry.id()), entry.gross() - entry.paid(), Long::sum));
         LocalDate today = organisation.today();
         return entries.stream()
                 .map(entry -> standing(party, entry, open.getOrDefault(entry.id(), 0L), today))

@@ -25,8 +25,11 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.WorkAccep
 record InvoiceViews(Organisation organisation, Invoices invoices) {
     InvoiceList list(Party party, ListInvoices asked) {
         List<InvoiceStanding> all = new InvoiceBook(organisation).of(party);
-        List<Integer> years =
-                all.stream().map(each -> each.entry().id().year()).distinct().sorted().toList();
+        List<Integer> years = all.stream()
+                .map(each -> each.entry().id().year())
+                .distinct()
+                .sorted()
+                .toList();
         int latest = years.isEmpty() ? organisation.today().getYear() : years.get(years.size() - 1);
         int year = asked.year().orElse(latest);
         boolean isFiltered = asked.onlyOverdue() || asked.agreement().isPresent();
@@ -36,8 +39,9 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
         List<ListedInvoice> listed = all.stream()
                 .filter(each -> isFiltered || each.entry().id().year() == year)
                 .filter(each -> !asked.onlyOverdue() || each.progress() == InvoiceProgress.OVERDUE)
-                .filter(each ->
-                        asked.agreement().map(each.entry().terms().agreement()::equals).orElse(true))
+                .filter(each -> asked.agreement()
+                        .map(each.entry().terms().agreement()::equals)
+                        .orElse(true))
                 .map(each -> listed(party, each, titles, names))
                 .toList();
         return new InvoiceList(year, years, listed);
@@ -63,7 +67,7 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
                 entry.net(),
                 entry.gross(),
                 entry.paid(),
-standing.progress());
+                standing.progress());
     }
 
     InvoiceView show(Party party, InvoiceId id) {
@@ -80,7 +84,7 @@ standing.progress());
                 row.credits(),
                 all.stream()
                         .map(InvoiceStanding::entry)
-.filter(entry -> entry.credits().equals(Optional.of(id)))
+                        .filter(entry -> entry.credits().equals(Optional.of(id)))
                         .map(InvoiceEntry::id)
                         .toList(),
                 row.works().stream().map(InvoiceViews::acceptance).toList());

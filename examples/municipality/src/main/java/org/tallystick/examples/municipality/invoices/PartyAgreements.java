@@ -9,7 +9,6 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.contracts.agreement.TermsRecords.TermsId;
 import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
@@ -72,7 +71,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
                 terms,
                 isClient,
                 !row.client().equals(party) && !row.supplier().equals(party),
-membership.first() > 1,
+                membership.first() > 1,
                 agreements.titleOf(membership.agreement(), membership.last()).orElse(""),
                 names.computeIfAbsent(isClient ? terms.supplier() : terms.client(), agreements.directory()::nameOf));
     }

@@ -60,7 +60,12 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         Kit kit = organisation.kit();
         return kit
                 .lists()
-                .select(OPEN_ORDERS, row -> Hash.fromHex(row.getString(1)), organisation.id(), Organisation.BUDGET_HOLDER, kit.now())
+                .select(
+                        OPEN_ORDERS,
+                        row -> Hash.fromHex(row.getString(1)),
+                        organisation.id(),
+                        Organisation.BUDGET_HOLDER,
+                        kit.now())
                 .stream()
                 .flatMap(order -> kit.orders().find(order).stream())
                 .toList();
@@ -74,7 +79,8 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         return orders.stream()
                 .map(Content::summary)
                 .filter(order -> order.state() == Standing.PREPARED)
-                .filter(order -> !order.preparer().map(by -> by.staff().person()).equals(viewer.person()))
+                .filter(order ->
+                        !order.preparer().map(by -> by.staff().person()).equals(viewer.person()))
                 .map(order -> Chore.about(ChoreKind.APPROVE_ORDER, order.order(), order.kind(), 0))
                 .toList();
     }
@@ -85,16 +91,23 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
                 .collect(Collectors.toSet());
         return agreements.awaiting(viewer.party()).stream()
                 .filter(id -> !signing.contains(id))
-                .map(id -> Chore.about(ChoreKind.SIGN_TERMS, id.agreement(), agreements.titleOf(id.agreement(), id.version()).orElse(""), 0))
+                .map(id -> Chore.about(
+                        ChoreKind.SIGN_TERMS,
+                        id.agreement(),
+                        agreements.titleOf(id.agreement(), id.version()).orElse(""),
+                        0))
                 .toList();
     }
 
     private List<Chore> nettings(List<Content> orders) {
-        Set<Long> signing = calls(orders, SettleInvoices.class).map(SettleInvoices::settlement).collect(Collectors.toSet());
+        Set<Long> signing = calls(orders, SettleInvoices.class)
+                .map(SettleInvoices::settlement)
+                .collect(Collectors.toSet());
         String party = viewer.party().name();
         return organisation.kit().lists().select(NETTINGS, row -> row.getLong(1), party, party, party).stream()
                 .filter(number -> !signing.contains(number))
-                .map(number -> organisation.kit().query(new SettlementOf(number)).orElseThrow())
+                .map(number ->
+                        organisation.kit().query(new SettlementOf(number)).orElseThrow())
                 .map(netting -> new Chore(
                         ChoreKind.SIGN_NETTING,
                         Optional.empty(),
@@ -110,9 +123,11 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         boolean isNeeded = portfolio.agreements().stream()
                 .filter(agreement -> agreement.isClient() && !agreement.isTransferred())
                 .map(PartyAgreement::row)
-                .anyMatch(row -> row.firstDay().getYear() <= year && year <= row.lastDay().getYear());
-        boolean isSet = organisation.kit().query(new YearBudgetOf(viewer.party(), year)).isPresent()
-                || calls(orders, SetYearBudget.class).anyMatch(set -> set.year() == year);
+                .anyMatch(row -> row.firstDay().getYear() <= year
+                        && year <= row.lastDay().getYear());
+        boolean isSet =
+                organisation.kit().query(new YearBudgetOf(viewer.party(), year)).isPresent()
+                        || calls(orders, SetYearBudget.class).anyMatch(set -> set.year() == year);
         return isNeeded && !isSet ? Optional.of(Chore.of(ChoreKind.SET_BUDGET, 1, 0)) : Optional.empty();
     }
 
@@ -120,7 +135,8 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         Set<InvoiceId> paying = calls(orders, SettleInvoices.class)
                 .flatMap(settle -> settle.plan().invoices().stream())
                 .collect(Collectors.toSet());
-        return overdue(ChoreKind.PAY_OVERDUE, entry -> entry.client().equals(viewer.party()) && !paying.contains(entry.id()));
+        return overdue(
+                ChoreKind.PAY_OVERDUE, entry -> entry.client().equals(viewer.party()) && !paying.contains(entry.id()));
     }
 
     private Optional<Chore> overdue(ChoreKind kind, Predicate<InvoiceEntry> counts) {

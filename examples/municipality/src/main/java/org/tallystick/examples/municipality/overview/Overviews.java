@@ -57,6 +57,11 @@ record Overviews(Organisation organisation, Agreements agreements) {
     }
 
     private boolean isProposed(Hash agreement) {
-        return organisation.kit().query(new AgreementOf(agreement)).orElseThrow().state() != TermsState.DECLINED;
+        return organisation
+                        .kit()
+                        .query(new AgreementOf(agreement))
+                        .orElseThrow()
+                        .state()
+                != TermsState.DECLINED;
     }
 }

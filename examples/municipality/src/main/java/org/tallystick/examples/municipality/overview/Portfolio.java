@@ -88,7 +88,8 @@ record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work,
     private List<MonthFigures> months(PartyAgreement agreement, List<InvoiceEntry> billed, int year) {
         Map<YearMonth, Long> paid = billed.stream()
                 .collect(Collectors.groupingBy(
-                        entry -> agreement.terms().cycle().periodOf(entry.dates().first()),
+                        entry ->
+                                agreement.terms().cycle().periodOf(entry.dates().first()),
                         Collectors.summingLong(InvoiceEntry::paidNet)));
         Map<YearMonth, List<WorkSum>> periods = workOf(agreement).stream()
                 .filter(sum -> sum.period().getYear() == year)

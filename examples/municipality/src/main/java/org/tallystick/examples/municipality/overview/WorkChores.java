@@ -28,8 +28,9 @@ import org.tallystick.model.Hash;
 
 /** Finds the statements and credits that a person can sign, answer or correct, by the rules of the contract. For one request. */
 final class WorkChores {
-    private static final String OF_SIDE = "select entry_agreement, entry_version, entry_credits, client_name, supplier_name,"
-            + " amount, state, trail_preparer_person, due_ms from ledger_agreement_works where %s = ? and state in (%s)";
+    private static final String OF_SIDE =
+            "select entry_agreement, entry_version, entry_credits, client_name, supplier_name,"
+                    + " amount, state, trail_preparer_person, due_ms from ledger_agreement_works where %s = ? and state in (%s)";
     private static final String OF_SUPPLIER = OF_SIDE.formatted("supplier_name", "'PREPARED', 'DISPUTED', 'OUTDATED'");
     private static final String OF_CLIENT = OF_SIDE.formatted("client_name", "'APPROVED', 'ACKNOWLEDGED', 'NOTICED'");
 
@@ -58,7 +59,8 @@ final class WorkChores {
 
     /** One chore for each kind, agreement and last day. */
     List<Chore> all() {
-        Duration stopped = organisation.kit().query(new TimeStopped(organisation.kit().now()));
+        Duration stopped =
+                organisation.kit().query(new TimeStopped(organisation.kit().now()));
         Stream<Chore> chores = Stream.of(
                         select(OF_SUPPLIER).flatMap(work -> ofSupplier(work).stream()),
                         select(OF_CLIENT).flatMap(work -> ofClient(work, stopped).stream()),
@@ -95,16 +97,24 @@ final class WorkChores {
     private Optional<Chore> unstated(PartyAgreement agreement) {
         AgreementTerms terms = agreement.terms();
         LocalDate today = organisation.today();
-        YearMonth period = terms.cycle().periodOf(terms.cycle().periodOf(today).atDay(1).minusDays(1));
+        YearMonth period =
+                terms.cycle().periodOf(terms.cycle().periodOf(today).atDay(1).minusDays(1));
         AgreementRow row = agreement.row();
-        boolean isSupplied = !agreement.isClient() && !agreement.isTransferred() && !terms.rates().isEmpty() && terms.minCases() == 0;
-        boolean hasRun = !row.firstDay().isAfter(terms.cycle().endOf(period)) && !row.lastDay().isBefore(period.atDay(1));
-        boolean isOpen = !today.isAfter(terms.cutOff(period.getYear())) && !row.left().isZero();
-        boolean isStated = portfolio.workOf(agreement).stream().anyMatch(sum -> sum.period().equals(period));
+        boolean isSupplied = !agreement.isClient()
+                && !agreement.isTransferred()
+                && !terms.rates().isEmpty()
+                && terms.minCases() == 0;
+        boolean hasRun = !row.firstDay().isAfter(terms.cycle().endOf(period))
+                && !row.lastDay().isBefore(period.atDay(1));
+        boolean isOpen =
+                !today.isAfter(terms.cutOff(period.getYear())) && !row.left().isZero();
+        boolean isStated = portfolio.workOf(agreement).stream()
+                .anyMatch(sum -> sum.period().equals(period));
         if (!isSupplied || !hasRun || !isOpen || isStated) {
             return Optional.empty();
         }
-        return Optional.of(Chore.about(ChoreKind.STATE_WORK, agreement.id(), agreement.title(), 0).on(period.atDay(1)));
+        return Optional.of(Chore.about(ChoreKind.STATE_WORK, agreement.id(), agreement.title(), 0)
+                .on(period.atDay(1)));
     }
 
     /** The terms in force; for a credit between parties of which one has left, those of the statement. */
@@ -114,7 +124,11 @@ final class WorkChores {
         if (row.client().equals(work.client()) && row.supplier().equals(work.supplier())) {
             return agreement.terms();
         }
-        return organisation.kit().query(new TermsOf(agreement.id(), work.terms().version())).orElseThrow().terms();
+        return organisation
+                .kit()
+                .query(new TermsOf(agreement.id(), work.terms().version()))
+                .orElseThrow()
+                .terms();
     }
 
     private Chore chore(ChoreKind kind, OpenWork work) {
@@ -124,7 +138,11 @@ final class WorkChores {
 
     /** Leaves out the work of an agreement that was signed after the portfolio was read. */
     private Stream<OpenWork> select(String sql) {
-        return organisation.kit().lists().select(sql, WorkChores::openWork, viewer.party().name()).stream()
+        return organisation
+                .kit()
+                .lists()
+                .select(sql, WorkChores::openWork, viewer.party().name())
+                .stream()
                 .filter(work -> agreements.containsKey(work.terms().agreement()));
     }
 

@@ -1,0 +1,134 @@
+package org.tallystick.examples.municipality.invoices;
+
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.DecideWork;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.Objection;
+import org.tallystick.contracts.agreement.WorkRecords.PrepareWork;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.contracts.agreement.WorkRecords.WorkList;
+import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/**
+ * A signed agreement on a {@link BenchRegion}, whose statements go straight to the contract. They have no lines, so the client's
+ * tasks must not run while one is open.
+ */
+public record BenchDeal(BenchRegion region, BenchOrganisation client, BenchOrganisation supplier, OfferedTerms offer) {
+    /** The price of the first rate of {@link #terms}, so that ten hours are 1,000 euros. */
+    public static final long HOUR = 10_000;
+
+    /** Terms of Waterdam as the client and Rivierstad as the supplier, for 2027 and 2028. */
+    public static TermsBuilder terms(BenchRegion region) {
+        return BenchTerms.between(BenchTerms.member(region, "waterdam"), BenchTerms.member(region, "rivierstad"))
+                .rate("Beleidsadviseur", HOUR);
+    }
+
+    /** Has both members sign. */
+    public static BenchDeal signed(BenchRegion region, TermsBuilder terms) {
+        OfferedTerms offer = terms.build();
+        BenchOrganisation client = region.organisation(offer.terms().client().name());
+        BenchOrganisation supplier =
+                region.organisation(offer.terms().supplier().name());
+        return new BenchDeal(region, client, supplier, BenchTerms.agree(offer, client, supplier));
+    }
+
+    /** The id of the agreement. */
+    public Hash id() {
+        return offer.agreement();
+    }
+
+    /** A statement of a worker who has no other. */
+    public WorkEntry entry(YearMonth period, WorkItem... items) {
+        return entry(period, Optional.empty(), items);
+    }
+
+    /** The same for whole hours of the first rate in a month of 2027. */
+    public WorkEntry hours(int month, long hours) {
+        return entry(YearMonth.of(2027, month), WorkItem.rate(0, hours * 100));
+    }
+
+    /** A credit on a billed statement. */
+    public WorkEntry creditOn(WorkEntry billed, WorkItem... items) {
+        return entry(billed.period(), Optional.of(billed.id()), items);
+    }
+
+    private WorkEntry entry(YearMonth period, Optional<Hash> credits, WorkItem... items) {
+        Hash unique = Secrets.random();
+        return new WorkEntry(id(), offer.version(), period, unique, List.of(items), unique, unique, credits, List.of());
+    }
+
+    /** A person of the supplier prepares statements. */
+    public void prepare(AccountId person, WorkEntry... entries) {
+        supplier.clerk()
+                .call(new PrepareWork(region.sign(
+                        person, (number, end, submitter) -> new WorkList(List.of(entries), number, end, submitter))));
+    }
+
+    /** The team lead prepares them, and a budget holder approves. */
+    public void approved(WorkEntry... entries) {
+        prepare(supplier.teamLead(), entries);
+        decide(supplier, WorkDecision.APPROVE, entries);
+    }
+
+    /** The same, and a budget holder of the client accepts. */
+    public void accepted(WorkEntry... entries) {
+        approved(entries);
+        decide(client, WorkDecision.ACCEPT, entries);
+    }
+
+    /** The same, and the supplier's service bills. Returns the invoice or credit note of the first. */
+    public InvoiceId billed(WorkEntry... entries) {
+        accepted(entries);
+        runBilling();
+        return work(entries[0]).invoice().orElseThrow();
+    }
+
+    /** The first budget holder of a side signs a verdict. */
+    public void decide(BenchOrganisation side, WorkDecision decision, WorkEntry... entries) {
+        List<Hash> ids = Stream.of(entries).map(WorkEntry::id).toList();
+        Amount total = Stream.of(entries).map(entry -> work(entry).amount()).reduce(Amount.ZERO, Amount::plus);
+        Optional<Objection> objection = decision == WorkDecision.DISPUTE
+                ? Optional.of(new Objection(DisputeGround.QUANTITY, Optional.empty()))
+                : Optional.empty();
+        side.clerk()
+                .call(new DecideWork(region.sign(
+                        side.budgetHolder(0),
+                        (number, end, submitter) ->
+                                new WorkVerdict(decision, ids, total, objection, number, end, submitter))));
+    }
+
+    /** Runs the supplier's task for billing once. */
+    public void runBilling() {
+        new Billing(supplier.organisation()).run(supplier.clerk());
+    }
+
+    /** A side notes that it has paid or received cents of an invoice. */
+    public void notePayment(BenchOrganisation side, InvoiceId invoice, long cents) {
+        Party party = side.organisation().party();
+        side.clerk().call(new NotePayment(party, invoice, 0, Amount.of(cents), region.today(), Secrets.random(), true));
+    }
+
+    /** A statement as it stands now. */
+    public WorkRow work(WorkEntry entry) {
+        return region.query(new WorkOf(entry.id())).orElseThrow();
+    }
+}

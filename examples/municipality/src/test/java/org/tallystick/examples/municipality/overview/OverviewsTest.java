@@ -1,0 +1,59 @@
+package org.tallystick.examples.municipality.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.overview.OverviewOperations.FirstStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.model.AccountId;
+
+class OverviewsTest {
+    private final BenchRegion region = new BenchRegion();
+
+    private static Optional<NextStep> nextStep(BenchOrganisation side, AccountId person) {
+        return side.call(person, new ShowOverview(Optional.empty())).nextStep();
+    }
+
+    @Test
+    void aNewcomerIsLedStepByStepToAFirstInvoice() {
+        BenchOrganisation client = region.organisation("waterdam");
+        AccountId holder = client.budgetHolder(0);
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PARTICULARS, true));
+        assertThat(nextStep(client, client.teamLead())).contains(new NextStep(FirstStep.PARTICULARS, false));
+
+        OfferedTerms offer = BenchDeal.terms(region).build();
+        BenchOrganisation supplier = region.organisation("rivierstad");
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PROPOSE, true));
+
+        client.carryOut(new ProposeAgreement(offer));
+        assertThat(nextStep(client, holder)).map(NextStep::step).contains(FirstStep.SIGN);
+
+        supplier.carryOut(BenchTerms.signing(offer));
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.STATE, false));
+        assertThat(nextStep(supplier, supplier.teamLead())).contains(new NextStep(FirstStep.STATE, true));
+
+        BenchDeal deal = new BenchDeal(region, client, supplier, offer);
+        deal.accepted(deal.hours(2, 10));
+        assertThat(nextStep(client, holder)).map(NextStep::step).contains(FirstStep.ACCEPT);
+
+        deal.runBilling();
+        assertThat(nextStep(client, holder)).isEmpty();
+    }
+
+    @Test
+    void aPersonWhoHasLeftSeesNothing() {
+        BenchOrganisation client = region.organisation("waterdam");
+        client.dismiss(client.manager(), Organisation.MANAGER);
+
+        client.refuses("NotAllowed", client.manager(), new ShowOverview(Optional.empty()));
+    }
+}

@@ -1,0 +1,119 @@
+package org.tallystick.examples.municipality.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
+import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.model.AccountId;
+
+class WorkChoresTest {
+    private final BenchRegion region = new BenchRegion();
+
+    /** A manager signs up to ten hours. */
+    private final BenchDeal deal = BenchDeal.signed(
+            region, BenchDeal.terms(region).mandates(1_000_000, 100_000).silence(14, 1_000_000));
+
+    private final BenchOrganisation client = deal.client();
+    private final BenchOrganisation supplier = deal.supplier();
+
+    /** Each chore as its kind, its count and its hours. */
+    private static List<String> waitingFor(BenchOrganisation side, AccountId person) {
+        return side.call(person, new ShowOverview(Optional.empty())).waiting().stream()
+                .map(chore -> chore.kind() + " " + chore.count() + " " + chore.cents() / BenchDeal.HOUR)
+                .toList();
+    }
+
+    @Test
+    void aStatementWaitsForAnotherPersonWithAMandate() {
+        deal.prepare(supplier.teamLead(), deal.hours(2, 10), deal.hours(2, 11));
+        deal.prepare(supplier.budgetHolder(0), deal.hours(2, 1));
+
+        assertThat(waitingFor(supplier, supplier.teamLead())).isEmpty();
+        assertThat(waitingFor(supplier, supplier.manager())).containsExactly("APPROVE_WORK 2 11");
+        assertThat(waitingFor(supplier, supplier.budgetHolder(0))).containsExactly("APPROVE_WORK 2 21");
+        assertThat(waitingFor(supplier, supplier.budgetHolder(1))).containsExactly("APPROVE_WORK 3 22");
+        assertThat(waitingFor(client, client.budgetHolder(0))).isEmpty();
+    }
+
+    @Test
+    void theClientAcceptsWithinItsMandates() {
+        deal.approved(deal.hours(2, 10), deal.hours(2, 11));
+
+        assertThat(waitingFor(client, client.teamLead())).isEmpty();
+        assertThat(waitingFor(client, client.manager())).containsExactly("ACCEPT_WORK 1 10");
+        assertThat(waitingFor(client, client.budgetHolder(0))).containsExactly("ACCEPT_WORK 2 21");
+        assertThat(waitingFor(supplier, supplier.budgetHolder(1))).isEmpty();
+    }
+
+    @Test
+    void aNoticeShowsTheLastDayOnWhichADisputeIsSureToCount() {
+        WorkEntry work = deal.hours(2, 11);
+        deal.approved(work);
+        client.clerk().call(new AcknowledgeWork(List.of(work.id())));
+        client.clerk().call(new AnnounceSilence(List.of(work.id())));
+
+        assertThat(waitingFor(client, client.teamLead())).isEmpty();
+        Chore notice = client.call(client.manager(), new ShowOverview(Optional.empty()))
+                .waiting()
+                .get(0);
+        assertThat(notice.kind()).isEqualTo(ChoreKind.ANSWER_NOTICE);
+        assertThat(notice.day()).contains(LocalDate.of(2027, 3, 14));
+
+        region.bench().advanceTo(Town.startOf(LocalDate.of(2027, 3, 15)));
+        deal.runBilling();
+        assertThat(deal.work(work).state()).isEqualTo(WorkState.NOTICED);
+        region.bench().advanceTo(Town.startOf(LocalDate.of(2027, 3, 16)));
+        deal.runBilling();
+        assertThat(deal.work(work).state()).isEqualTo(WorkState.ACCEPTED);
+    }
+
+    @Test
+    void whatIsDisputedOrOutdatedWaitsForTheSupplier() {
+        WorkEntry disputed = deal.hours(2, 1);
+        deal.approved(disputed, deal.hours(2, 2));
+        deal.decide(client, WorkDecision.DISPUTE, disputed);
+        BenchTerms.agree(TermsBuilder.after(deal.offer()).price(0, 1).build(), client, supplier);
+
+        assertThat(waitingFor(supplier, supplier.teamLead()))
+                .containsExactly("CORRECT_DISPUTED 1 1", "CORRECT_OUTDATED 1 2");
+        assertThat(waitingFor(client, client.budgetHolder(0))).isEmpty();
+    }
+
+    @Test
+    void aCreditWaitsForBothSidesInTurn() {
+        WorkEntry work = deal.hours(2, 10);
+        deal.billed(work);
+        WorkEntry credit = deal.creditOn(work, WorkItem.rate(0, 200));
+
+        deal.prepare(supplier.teamLead(), credit);
+        assertThat(waitingFor(supplier, supplier.manager())).containsExactly("APPROVE_CREDIT 1 2");
+        deal.decide(supplier, WorkDecision.APPROVE, credit);
+        assertThat(waitingFor(client, client.manager())).containsExactly("ACCEPT_CREDIT 1 2");
+    }
+
+    @Test
+    void theSupplierIsRemindedOfAPeriodThatHasEndedWithoutAStatement() {
+        assertThat(waitingFor(supplier, supplier.teamLead())).containsExactly("STATE_WORK 1 0");
+        assertThat(waitingFor(client, client.teamLead())).isEmpty();
+
+        region.advanceTo(LocalDate.of(2029, 2, 1));
+        assertThat(waitingFor(supplier, supplier.teamLead())).isEmpty();
+    }
+}
