@@ -1,5 +1,11 @@
 // The screens that this folder adds to a role.
 /** @import { Screen } from '../kit/router.js' */
+import { drawSupplier } from './supplier-file.js';
+import { drawSuppliers } from './supplier-list.js';
+import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const contracts = {};
+export const contracts = {
+  suppliers: { tab: t('list.tab'), title: t('list.title'), draw: drawSuppliers },
+  supplier: { under: 'suppliers', title: t('file.title'), draw: drawSupplier },
+};
