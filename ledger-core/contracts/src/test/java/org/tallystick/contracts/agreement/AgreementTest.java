@@ -2,16 +2,23 @@ package org.tallystick.contracts.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.testkit.ReleasedSchemas;
 import org.tallystick.testkit.Wording;
 
 class AgreementTest {
     @Test
     void peopleCanReadAllOfItInEnglishAndDutch() {
         Wording.check(new Agreement(), "en", "nl");
+    }
+
+    @Test
+    void itsEncodingIsTheReleasedOne() throws Exception {
+        ReleasedSchemas.check(new Agreement(), Path.of("src/test/resources/schemas"));
     }
 
     @Test
