@@ -1,0 +1,60 @@
+package org.tallystick.examples.municipality.work;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.examples.municipality.Organisation;
+
+/** The lines of statements of any kind, for one request or one round of a task. For one thread. */
+final class LineKinds {
+    private final List<LineKind> kinds;
+    private final Set<String> unreachable = new HashSet<>();
+
+    /** The first kind that covers a statement has its lines. Timesheets cover all, so they come last. */
+    LineKinds(Organisation organisation, WorkRows rows) {
+        this.kinds = List.of(new TimesheetLines(organisation, rows));
+    }
+
+    /** A supplier's node that has not answered is not asked again. */
+    Optional<LineFault> faultOf(WorkRow work) {
+        try {
+            return unreachable.contains(work.host())
+                    ? Optional.of(LineFault.UNREACHABLE)
+                    : kindOf(work).faultOf(work);
+        } catch (LedgerBusyException away) {
+            unreachable.add(work.host());
+            return Optional.of(LineFault.UNREACHABLE);
+        }
+    }
+
+    Optional<Timesheet> sheetOf(WorkRow work) {
+        return kindOf(work).sheetOf(work);
+    }
+
+    /** Files the client's copies that are still lacking, the last of them in one transaction with a call. */
+    void copyAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
+        List<Edit<?>> copies = new ArrayList<>();
+        for (LineKind kind : kinds) {
+            copies.addAll(kind.copiesOf(
+                    works.stream().filter(work -> kindOf(work).equals(kind)).toList()));
+        }
+        if (copies.isEmpty()) {
+            clerk.call(call);
+            return;
+        }
+        Edit<?> last = copies.remove(copies.size() - 1);
+        copies.forEach(copy -> clerk.file(copy));
+        clerk.file(last, call);
+    }
+
+    private LineKind kindOf(WorkRow work) {
+        return kinds.stream().filter(kind -> kind.covers(work)).findFirst().orElseThrow();
+    }
+}
