@@ -17,8 +17,7 @@ import org.tallystick.application.bank.BankStatement.Sum;
  * @param cents negative if it left the account; 0 if it is no whole number of euro cents, or the bank does not say
  * @param bankReference of its entry; may be empty
  * @param references its EndToEndId and InstrId; the ids of the payment file for a batch without details
- * @param creditorAccount may be empty
- * @param repeat how many transfers before it in the statement are the same in all else
+ * @param creditorAccount may be empty, as may that of the debtor
  */
 record BankTransfer(
         LocalDate day,
@@ -27,19 +26,15 @@ record BankTransfer(
         List<String> references,
         String text,
         String creditorAccount,
-        boolean isReturn,
-        int repeat) {
+        String debtorAccount,
+        boolean isReturn) {
 
     /** The transfers of a statement. Entries that are pending, or have no date, are left out. */
     static List<BankTransfer> in(BankStatement statement) {
-        List<BankTransfer> transfers = new ArrayList<>();
-        Map<BankTransfer, Integer> seen = new HashMap<>();
-        for (Entry entry : statement.entries()) {
-            if (entry.booked() && entry.date().isPresent()) {
-                of(entry).forEach(one -> transfers.add(one.repeated(seen.merge(one, 1, Integer::sum) - 1)));
-            }
-        }
-        return transfers;
+        return statement.entries().stream()
+                .filter(entry -> entry.booked() && entry.date().isPresent())
+                .flatMap(entry -> of(entry).stream())
+                .toList();
     }
 
     /** A batch that names only its file has one empty transaction, or none. */
@@ -63,11 +58,7 @@ record BankTransfer(
                 isAlone && detail.references().isEmpty() ? entry.batchIds() : detail.references(),
                 isAlone && detail.text().isEmpty() ? entry.text() : detail.text(),
                 detail.creditorAccount(),
-                entry.undoing() || detail.undoing(),
-                0);
-    }
-
-    private BankTransfer repeated(int count) {
-        return new BankTransfer(day, cents, bankReference, references, text, creditorAccount, isReturn, count);
+                detail.debtorAccount(),
+                entry.undoing() || detail.undoing());
     }
 }

@@ -1,8 +1,33 @@
 package org.tallystick.examples.municipality.books;
 
-import java.util.List;
+import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
+import org.tallystick.examples.municipality.books.SettlementOperations.CloseDiscrepancy;
+import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
+import java.time.Duration;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
+import java.io.InputStream;
+import java.util.List;
+import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
+import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalances;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowBookEntry;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
+import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
+import org.tallystick.application.Dossiers.Version;
+
+import static org.tallystick.examples.municipality.Organisation.APPROVERS;
+import static org.tallystick.examples.municipality.Organisation.BUDGET_HOLDERS;
+
+import org.tallystick.examples.municipality.books.TransferFiles.TransferHandout;
 import org.tallystick.node.NodeApplication.Option;
 
 /** The link to the financial system: deliveries, payments and netting. */
@@ -10,8 +35,59 @@ public final class BooksPart {
     /** Its settings. */
     public static final List<Option> OPTIONS = LinkSettings.OPTIONS;
 
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration PAUSE_OF_REPORTS = Duration.ofSeconds(2);
+
     private BooksPart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    public static void install(Organisation organisation, Definition application) {
+        OwnBooks books = new OwnBooks(organisation);
+        application.keep(Discrepancy.KIND);
+        application.keep(TransferHandout.KIND);
+        application.index("ledger_agreement_dues", "client_name", "settlement");
+        application.index("ledger_agreement_settlements", "plan_payer_name");
+        application.index("ledger_agreement_settlements", "plan_payee_name");
+        application.every(PAUSE, new Accruals(books)::turn);
+        installLink(new Deliveries(books, LinkSettings.read(application.setup().values())), application);
+        installPayments(books, application);
+    }
+
+    private static void installLink(Deliveries link, Definition application) {
+        application.every(PAUSE, link::deliver);
+        application.every(PAUSE_OF_REPORTS, link::readReports);
+        application.warnings(link::warnings);
+        application.read(ShowDeliveries.class, APPROVERS, (show, request) -> link.status(show.before()));
+        application.read(ShowBookEntry.class, APPROVERS, (show, request) -> link.entry(show.number()));
+        application.read(HurryLink.class, APPROVERS, (hurry, request) -> {
+            link.hurry();
+            return null;
+        });
+        application.write(OfferEntries.class, APPROVERS, link::offer);
+        application.act(SetEntryAside.class, APPROVERS, link::setAside);
+        application.act(BookedByHand.class, APPROVERS, link::bookedByHand);
+    }
+
+    private static void installPayments(OwnBooks books, Definition application) {
+        SettlementViews views = new SettlementViews(books);
+        TransferOrders orders = new TransferOrders(books);
+        orders.kinds().forEach(application::order);
+        application.read(ShowBalances.class, APPROVERS, (show, request) -> views.sheet(show.until(), orders.prepared()));
+        application.read(ShowSettlement.class, APPROVERS, (show, request) -> views.details(show.settlement()));
+        application.write(PreparePayments.class, BUDGET_HOLDERS, orders::pay);
+        application.write(PrepareNetting.class, BUDGET_HOLDERS, orders::propose);
+        application.write(SignNetting.class, BUDGET_HOLDERS, orders::sign);
+        application.write(PrepareUndo.class, BUDGET_HOLDERS, orders::undo);
+        application.act(DropNetting.class, BUDGET_HOLDERS, (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
+        application.write(FetchTransferFile.class, APPROVERS, new TransferFiles(books)::download);
+        application.write(ImportStatement.class, APPROVERS, (upload, request) -> {
+            try (InputStream content = upload.file().open()) {
+                return StatementIntake.take(books, content.readAllBytes(), request);
+            }
+        });
+        application.act(CloseDiscrepancy.class, APPROVERS, (close, request) -> {
+            Version<Discrepancy> found = books.organisation().dossiers().get(close.id(), Discrepancy.class);
+            request.file(found.revise(found.value().closed()));
+        });
+    }
 }

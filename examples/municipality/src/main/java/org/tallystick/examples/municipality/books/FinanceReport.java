@@ -25,6 +25,9 @@ sealed interface FinanceReport {
     record Paid(String id, String reference, long cents, LocalDate day, String bankReference)
             implements FinanceReport {}
 
+    /** An entry that was delivered cannot be booked. */
+    record Refused(String id, String reference) implements FinanceReport {}
+
     /** Anything else. */
     record Garbled(String id) implements FinanceReport {}
 
@@ -36,6 +39,7 @@ sealed interface FinanceReport {
         }
         return switch (LinkJson.text(json, "kind")) {
             case "booked" -> new Booked(id, reference);
+            case "refused" -> new Refused(id, reference);
             case "paid" -> readPayment(id, reference, json);
             default -> new Garbled(id);
         };

@@ -24,6 +24,10 @@ public enum ReportOutcome {
     NETTED,
     /** The bank has reversed a transfer. Only an order undoes a payment. */
     RETURNED,
+    /** The debit is that of a payment file which a later order has replaced. It is not noted. */
+    OLD_FILE,
+    /** The financial system says that it has not booked an entry. */
+    REFUSED,
     /** An earlier report had this id and another content. */
     ID_REUSED,
     /** The report is not as specified. */

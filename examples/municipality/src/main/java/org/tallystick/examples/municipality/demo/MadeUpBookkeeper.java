@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -51,6 +52,7 @@ public final class MadeUpBookkeeper {
     private final Set<Integer> closedYears = new HashSet<>();
     private Mood mood = Mood.WELL;
     private int receivedTwice;
+    private volatile BooleanSupplier hasUnread = () -> false;
 
     /** From now on it behaves so. */
     public synchronized void become(Mood next) {
@@ -142,6 +144,15 @@ public final class MadeUpBookkeeper {
     /** The reports that the node has not answered, the oldest first. */
     public synchronized List<Map<String, Object>> unanswered() {
         return new ArrayList<>(unanswered.values());
+    }
+
+    /** Whether it has read all that lies in its folder, if it has one, and has an answer to each report. */
+    boolean isIdle() {
+        return !hasUnread.getAsBoolean() && unanswered().isEmpty();
+    }
+
+    void readsFrom(BooleanSupplier folderHasEntries) {
+        hasUnread = folderHasEntries;
     }
 
     synchronized void answered(String id, String result) {

@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.io.UncheckedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,13 @@ final class MadeUpFolderClerk {
         for (String name : List.of("outgoing", "incoming", "answered", "booked", "refused")) {
             Files.createDirectories(folder.resolve(name));
         }
+        books.readsFrom(() -> {
+            try {
+                return !filesIn(folder.resolve("outgoing")).isEmpty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         return new MadeUpFolderClerk(folder, books);
     }
 
@@ -56,8 +65,11 @@ final class MadeUpFolderClerk {
                 files.put(file.getFileName().toString(), Files.readAllBytes(file));
             }
             Booking booking = new Booking(JsonMapper.shared().readTree(files.remove("entry.json")), files);
-            Path kept = folder.resolve(books.receive(booking).isEmpty() ? "booked" : "refused")
-                    .resolve(parcel.getFileName());
+            boolean isBooked = books.receive(booking).isEmpty();
+            if (!isBooked) {
+                books.report(Map.of("kind", "refused", "reference", booking.text("reference")));
+            }
+            Path kept = folder.resolve(isBooked ? "booked" : "refused").resolve(parcel.getFileName());
             Files.move(parcel, Files.exists(kept) ? Path.of(kept + "-" + UUID.randomUUID()) : kept);
         }
     }

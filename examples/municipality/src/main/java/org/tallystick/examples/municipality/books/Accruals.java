@@ -1,0 +1,53 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.contracts.agreement.InvoiceRecords.AccrueYear;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.application.Clerk;
+import java.util.stream.Collectors;
+import org.tallystick.model.Hash;
+import java.time.LocalDate;
+import java.util.Set;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import java.time.YearMonth;
+
+/** Has the contract accrue the unbilled work of each agreement whose cut-off has passed. It looks once a day. For one thread. */
+final class Accruals {
+    private static final String UNBILLED = "select distinct entry_agreement, entry_period from ledger_agreement_works"
+            + " where (client_name = ? or supplier_name = ?) and entry_period < ? and entry_credits is null"
+            + " and state in ('APPROVED', 'ACKNOWLEDGED', 'NOTICED', 'ACCEPTED')";
+
+    private final OwnBooks books;
+    private Set<AccrueYear> made = Set.of();
+    private LocalDate lastLook = LocalDate.MIN;
+
+    Accruals(OwnBooks books) {
+        this.books = books;
+    }
+
+    void turn(Clerk clerk) {
+        LocalDate today = books.organisation().today();
+        if (today.equals(lastLook)) {
+            return;
+        }
+        Set<AccrueYear> due = books
+                .kit()
+                .lists()
+                .select(
+                        UNBILLED,
+                        row -> new AccrueYear(Hash.fromHex(row.getString(1)), YearMonth.parse(row.getString(2)).getYear()),
+                        books.party().name(),
+                        books.party().name(),
+                        YearMonth.of(today.getYear(), 1).toString())
+                .stream()
+                .filter(year -> today.isAfter(cutOff(year)))
+                .collect(Collectors.toSet());
+        clerk.callEach(due.stream().filter(year -> !made.contains(year)).toList());
+        made = due;
+        lastLook = today;
+    }
+
+    private LocalDate cutOff(AccrueYear year) {
+        int version = books.kit().query(new AgreementOf(year.agreement())).orElseThrow().version();
+        return books.kit().query(new TermsOf(year.agreement(), version)).orElseThrow().terms().cutOff(year.year());
+    }
+}

@@ -1,0 +1,106 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.Optional;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import java.util.regex.Pattern;
+import org.tallystick.crypto.Sha256;
+import java.util.stream.Stream;
+
+/**
+ * The references by which banks and financial systems know an organisation's documents. They follow from the ledger alone, so a node
+ * that is restored or replaced has the same.
+ */
+record BookReferences(Hash chainId, Party own) {
+    private static final String NUMBER = "(2\\d{3})-(\\d{5,9})";
+    private static final Pattern NUMBER_IN_TEXT = Pattern.compile("(?<!\\d)" + NUMBER + "(?!\\d)");
+    private static final Pattern INVOICE = Pattern.compile("(?:([^:]{1,84}):)?" + NUMBER);
+    private static final Pattern FILE = Pattern.compile("(?i)\\bTF([0-9A-F]{24})\\b");
+    private static final int FILE_DIGITS = 24;
+
+    /** The year and the number on an invoice. Several suppliers can use the same. */
+    record PrintedNumber(int year, int number) {}
+
+    /** A settlement, and the attempt to pay it; 0 if none is named. */
+    record TransferNumber(long settlement, int attempt) {}
+
+    /** Such as {@code delft:2027-00012}. */
+    static String of(InvoiceId id) {
+        return id.supplier().name() + ":" + id.printed();
+    }
+
+    /** Such as {@code TS4F09A1-12}. */
+    String ofSettlement(long number) {
+        return prefix() + "-" + number;
+    }
+
+    /** The EndToEndId: a bank takes each only once. */
+    String ofTransfer(long number, int attempt) {
+        return ofSettlement(number) + "-" + attempt;
+    }
+
+    static String ofFile(Hash order) {
+        return "TF" + order.toHex().substring(0, FILE_DIGITS).toUpperCase(Locale.ROOT);
+    }
+
+    /** Its end depends on the content, so an entry that takes the number of one lost in a recovery is no duplicate of that. */
+    String keyOf(long number, String content) {
+        String series = hash("series").toHex().substring(0, 12);
+        return String.format(Locale.ROOT, "%s-%010d-%s", series, number, hash(content).toHex().substring(0, 8));
+    }
+
+    /** A hash of some values, of this ledger and organisation. */
+    Hash hash(Object... values) {
+        StringBuilder text = new StringBuilder(chainId.toHex() + own.name());
+        Stream.of(values).map(String::valueOf).forEach(value -> text.append('\n').append(value.length()).append(':').append(value));
+        return Sha256.hash(Bytes.utf8(text.toString()));
+    }
+
+    /** A number without a supplier is one of the organisation's own. */
+    Optional<InvoiceId> invoice(String reference) {
+        Matcher parts = INVOICE.matcher(reference);
+        try {
+            return parts.matches()
+                    ? Optional.of(new InvoiceId(
+                            parts.group(1) == null ? own : new Party(parts.group(1)),
+                            Integer.parseInt(parts.group(2)),
+                            Integer.parseInt(parts.group(3))))
+                    : Optional.empty();
+        } catch (IllegalArgumentException noParty) {
+            return Optional.empty();
+        }
+    }
+
+    List<TransferNumber> transfersIn(String text) {
+        return Pattern.compile("(?i)\\b" + prefix() + "-(\\d{1,15})(?:-(\\d{1,3}))?\\b")
+                .matcher(text)
+                .results()
+                .map(found -> new TransferNumber(
+                        Long.parseLong(found.group(1)), found.group(2) == null ? 0 : Integer.parseInt(found.group(2))))
+                .distinct()
+                .toList();
+    }
+
+    static List<PrintedNumber> numbersIn(String text) {
+        return NUMBER_IN_TEXT
+                .matcher(text)
+                .results()
+                .map(found -> new PrintedNumber(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
+                .distinct()
+                .toList();
+    }
+
+    /** The first digits of the order whose payment file a text names. */
+    static Optional<String> orderIn(String text) {
+        return FILE.matcher(text).results().findFirst().map(found -> found.group(1).toLowerCase(Locale.ROOT));
+    }
+
+    private String prefix() {
+        return "TS" + chainId.toHex().substring(0, 6).toUpperCase(Locale.ROOT);
+    }
+}

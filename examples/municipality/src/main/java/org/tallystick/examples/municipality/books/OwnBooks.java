@@ -1,0 +1,164 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import java.util.stream.IntStream;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.application.Kit;
+import java.util.List;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.contracts.agreement.InvoiceRecords.PostingOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
+import java.util.stream.Stream;
+
+/** Reads what the ledger has of this organisation's books. Safe for use by several threads; methods block. */
+record OwnBooks(Organisation organisation) {
+    private static final String DUES = "select supplier_name, year_, number from ledger_agreement_dues where ";
+    private static final String BY_AGE = " order by pay_by, supplier_name, year_, number";
+    private static final String SETTLEMENTS = "select id from ledger_agreement_settlements where ";
+    private static final int MAX_LISTED = 2_000;
+
+    /** An invoice or a credit note. */
+    record Due(InvoiceId id, InvoiceDues row) {
+        Party otherThan(Party party) {
+            return row.client().equals(party) ? id.supplier() : row.client();
+        }
+    }
+
+    /** A settlement with its number. */
+    record Settled(long number, SettlementRow row) {
+        SettlementPlan plan() {
+            return row.plan();
+        }
+    }
+
+    Party party() {
+        return organisation.party();
+    }
+
+    Kit kit() {
+        return organisation.kit();
+    }
+
+    BookReferences references() {
+        return new BookReferences(kit().ledger().chainId(), party());
+    }
+
+    PartyDirectory directory() {
+        return new PartyDirectory(organisation);
+    }
+
+    BookProgress progress() {
+        return kit().query(new BooksOf(party()));
+    }
+
+    BookPosting posting(long number) {
+        return kit().query(new PostingOf(party(), number)).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    List<Long> setAside() {
+        return kit().lists()
+                .select(
+                        "select number from ledger_agreement_aside where party_name = ? order by number limit " + MAX_LISTED,
+                        row -> row.getLong(1),
+                        party().name());
+    }
+
+    /** Empty also for a document between others. */
+    Optional<Due> due(InvoiceId id) {
+        return kit().query(new DuesOf(id))
+                .filter(row -> row.client().equals(party()) || id.supplier().equals(party()))
+                .map(row -> new Due(id, row));
+    }
+
+    /** The oldest documents that are in no settlement, and that this organisation does not know as paid. */
+    List<Due> unsettled() {
+        String unpaid = "(%1$s_name = ? and (%1$s_word_paid = 0 or %1$s_word_paid < gross))";
+        return dues("settlement = 0 and (" + unpaid.formatted("client") + " or " + unpaid.formatted("supplier") + ")");
+    }
+
+    List<Due> unsettledCredits() {
+        return dues("(client_name = ? or supplier_name = ?) and settlement = 0 and credits_number is not null and client_word_paid = 0");
+    }
+
+    List<Due> numbered(int year, int number) {
+        return dues("(client_name = ? or supplier_name = ?) and year_ = ? and number = ?", year, number);
+    }
+
+    private List<Due> dues(String condition, Object... further) {
+        Object[] arguments = Stream.concat(Stream.of(party().name(), party().name()), Stream.of(further)).toArray();
+        return kit()
+                .lists()
+                .select(
+                        DUES + condition + BY_AGE + " limit " + MAX_LISTED,
+                        row -> new InvoiceId(new Party(row.getString(1)), row.getInt(2), row.getInt(3)),
+                        arguments)
+                .stream()
+                .flatMap(id -> due(id).stream())
+                .toList();
+    }
+
+    /** Empty also for a settlement between others. */
+    Optional<Settled> settlement(long number) {
+        return kit().query(new SettlementOf(number))
+                .filter(row -> row.plan().payer().equals(party()) || row.plan().payee().equals(party()))
+                .map(row -> new Settled(number, row));
+    }
+
+    Settled getSettlement(long number) {
+        return settlement(number).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    /** Proposals, and transfers that this organisation does not know as made. */
+    List<Settled> unfinished() {
+        String condition = "state <> 'DECLINED' and ((plan_payer_name = ? and (state = 'PROPOSED' or paid < plan_amount))"
+                + " or (plan_payee_name = ? and (state = 'PROPOSED' or received < plan_amount)))";
+        return settlements(condition + " order by id", MAX_LISTED, party().name(), party().name());
+    }
+
+    List<Settled> newestSettlements(int max) {
+        return settlements(
+                "plan_payer_name = ? or plan_payee_name = ? order by id desc", max, party().name(), party().name());
+    }
+
+    /** What this organisation is to pay by the order whose id begins with some digits. */
+    List<Settled> orderedBy(String hex) {
+        String condition = "plan_payer_name = ? and state = 'SIGNED' and plan_amount > 0 and order_ like ? order by id";
+        return settlements(condition, MAX_LISTED, party().name(), hex + "%");
+    }
+
+    /** The version of a payee's particulars in this organisation's last transfer to it that has left the bank. */
+    Optional<Integer> lastPaidProfile(Party payee) {
+        String condition = "plan_payer_name = ? and plan_payee_name = ? and paid > 0 order by id desc";
+        return settlements(condition, 1, party().name(), payee.name()).stream()
+                .map(last -> last.plan().profile())
+                .findFirst();
+    }
+
+    private List<Settled> settlements(String condition, int max, Object... arguments) {
+        return kit().lists().select(SETTLEMENTS + condition + " limit " + max, row -> row.getLong(1), arguments).stream()
+                .map(this::getSettlement)
+                .toList();
+    }
+
+    /** Whether an account is, or ever was, in a party's particulars. */
+    boolean hasAccount(Party party, String iban) {
+        return IntStream.rangeClosed(1, directory().versionOf(party))
+                .anyMatch(version -> accountOf(party, version).equals(iban));
+    }
+
+    /** The empty text if those particulars are erased. */
+    String accountOf(Party party, int version) {
+        return directory().find(party, version).map(Particulars::iban).orElse("");
+    }
+}

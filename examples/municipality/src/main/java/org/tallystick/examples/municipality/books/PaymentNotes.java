@@ -1,0 +1,91 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.model.Amount;
+import org.tallystick.application.Clerk;
+import org.tallystick.model.Hash;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Map;
+import org.tallystick.contracts.agreement.InvoiceRecords.MarkedPayment;
+import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
+import java.util.Optional;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+
+/** Judges the payments of one statement or one reading of reports, and then notes those that fit. For one thread. */
+final class PaymentNotes {
+    private static final int FIRST_YEAR = 2000;
+    private static final int LAST_YEAR = 2999;
+
+    private final OwnBooks books;
+    private final boolean isReported;
+    private final Map<Hash, NotePayment> pending = new LinkedHashMap<>();
+    private final Map<String, Long> taken = new HashMap<>();
+
+    /** @param isReported whether the financial system has booked these payments itself */
+    PaymentNotes(OwnBooks books, boolean isReported) {
+        this.books = books;
+        this.isReported = isReported;
+    }
+
+    /**
+     * The same for a bank's entry, whether a statement or a report tells of it.
+     *
+     * @param repeat how many equal ones came before it in its statement
+     */
+    Hash markOf(String bankReference, LocalDate day, long cents, Payable payable, int repeat) {
+        return books.references().hash("bank", bankReference, day, cents, payable.reference(), repeat);
+    }
+
+    Optional<NotePayment> under(Hash mark) {
+        return Optional.ofNullable(pending.get(mark)).or(() -> books.kit().query(new MarkedPayment(books.party(), mark)));
+    }
+
+    /** What is open of a debt after the payments so far; negative if the organisation is to pay. */
+    long open(Payable payable) {
+        long left = payable.open(books.party()) - taken.getOrDefault(payable.identity(), 0L);
+        return payable.direction(books.party()) * left;
+    }
+
+    /** Takes a payment, unless the outcome says otherwise. The cents are negative if they went out. */
+    ReportOutcome add(Hash mark, Payable payable, long cents, LocalDate day) {
+        Optional<NotePayment> earlier = under(mark);
+        if (earlier.isPresent()) {
+            boolean isSame = earlier.get().invoice().equals(payable.due().id())
+                    && earlier.get().amount().units() == Math.abs(cents);
+            return isSame ? ReportOutcome.DUPLICATE : ReportOutcome.ID_REUSED;
+        }
+        ReportOutcome outcome = judge(payable, cents, day);
+        if (!outcome.needsAttention()) {
+            long settlement = payable.settled().map(Settled::number).orElse(0L);
+            Amount amount = Amount.of(Math.abs(cents));
+            pending.put(mark, new NotePayment(books.party(), payable.due().id(), settlement, amount, day, mark, isReported));
+            taken.merge(payable.identity(), amount.units(), Long::sum);
+        }
+        return outcome;
+    }
+
+    private ReportOutcome judge(Payable payable, long cents, LocalDate day) {
+        long open = open(payable);
+        if (day.getYear() < FIRST_YEAR || day.getYear() > LAST_YEAR) {
+            return ReportOutcome.UNREADABLE;
+        } else if (!payable.namesSettlement() && payable.settled().filter(found -> found.plan().netting()).isPresent()) {
+            return ReportOutcome.NETTED;
+        } else if (cents == 0 || cents == Long.MIN_VALUE) {
+            return ReportOutcome.WRONG_AMOUNT;
+        } else if (Long.signum(cents) != payable.direction(books.party())) {
+            return ReportOutcome.WRONG_DIRECTION;
+        } else if (open == 0) {
+            return ReportOutcome.ALREADY_PAID;
+        } else if (Math.abs(cents) > Math.abs(open)) {
+            return ReportOutcome.WRONG_AMOUNT;
+        }
+        return cents == open ? ReportOutcome.NOTED : ReportOutcome.PART_PAYMENT;
+    }
+
+    /** After a failure some may be noted. Their marks keep a second reading from noting them again. */
+    void send(Clerk clerk) {
+        clerk.callEach(List.copyOf(pending.values()));
+    }
+}

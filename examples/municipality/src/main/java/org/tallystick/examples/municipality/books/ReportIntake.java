@@ -1,0 +1,95 @@
+package org.tallystick.examples.municipality.books;
+
+import java.util.ArrayList;
+import org.tallystick.application.Clerk;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.model.Hash;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Map;
+import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.Set;
+
+import org.tallystick.examples.municipality.books.FinanceLink.Answer;
+import org.tallystick.examples.municipality.books.FinanceReport.Booked;
+import org.tallystick.examples.municipality.books.FinanceReport.Paid;
+import org.tallystick.examples.municipality.books.FinanceReport.Refused;
+
+/**
+ * One reading of the financial system's reports. They are answered only when the ledger has them, so after a crash they are read
+ * again, and found to be duplicates. For one thread.
+ */
+final class ReportIntake {
+    private static final Pattern PLAIN_REFERENCE = Pattern.compile("[\\w./:-]*\\d[\\w./:-]*");
+
+    private final OwnBooks books;
+    private final PaymentNotes payments;
+    private final Set<InvoiceId> booked = new LinkedHashSet<>();
+    private final Map<Hash, Discrepancy> discrepancies = new LinkedHashMap<>();
+
+    private ReportIntake(OwnBooks books) {
+        this.books = books;
+        this.payments = new PaymentNotes(books, /* isReported= */ true);
+    }
+
+    /** Notes what fits, raises what does not, and returns an answer to each. */
+    static List<Answer> take(OwnBooks books, List<FinanceReport> reports, Clerk clerk) {
+        ReportIntake intake = new ReportIntake(books);
+        List<Answer> answers = new ArrayList<>();
+        reports.forEach(report -> answers.add(new Answer(report.id(), intake.judge(report))));
+        if (!intake.booked.isEmpty()) {
+            clerk.call(new NoteBooked(books.party(), List.copyOf(intake.booked)));
+        }
+        intake.payments.send(clerk);
+        Discrepancy.raise(books.organisation(), intake.discrepancies, clerk);
+        return answers;
+    }
+
+    private ReportOutcome judge(FinanceReport report) {
+        LocalDate today = books.organisation().today();
+        if (report instanceof Booked one) {
+            return kept(report, judgeBooking(one), one.reference(), 0, today);
+        } else if (report instanceof Paid one) {
+            return kept(report, judgePayment(one), one.reference(), one.cents(), one.day());
+        } else if (report instanceof Refused one) {
+            return kept(report, ReportOutcome.REFUSED, one.reference(), 0, today);
+        }
+        return kept(report, ReportOutcome.UNREADABLE, report.id(), 0, today);
+    }
+
+    private ReportOutcome judgeBooking(Booked report) {
+        Optional<Due> due = books.references().invoice(report.reference()).flatMap(books::due);
+        if (due.isEmpty()) {
+            return ReportOutcome.UNKNOWN_NUMBER;
+        }
+        boolean isNew = !due.get().row().wordOf(books.party()).booked() && booked.add(due.get().id());
+        return isNew ? ReportOutcome.NOTED : ReportOutcome.DUPLICATE;
+    }
+
+    private ReportOutcome judgePayment(Paid report) {
+        Optional<Payable> payable = Payable.named(books, report.reference());
+        if (payable.isEmpty()) {
+            return ReportOutcome.UNKNOWN_NUMBER;
+        }
+        Hash mark = report.bankReference().isEmpty()
+                ? books.references().hash("report", report.id())
+                : payments.markOf(report.bankReference(), report.day(), report.cents(), payable.get(), 0);
+        return payments.add(mark, payable.get(), report.cents(), report.day());
+    }
+
+    /** A reference that could be free text is not kept. */
+    private ReportOutcome kept(FinanceReport report, ReportOutcome outcome, String reference, long cents, LocalDate day) {
+        if (outcome.needsAttention()) {
+            boolean isPlain = reference.length() <= 100 && PLAIN_REFERENCE.matcher(reference).matches();
+            String shown = isPlain ? reference : "";
+            Hash id = books.references().hash(books.kit().secret("discrepancy").toHex(), report.id(), outcome, shown, cents);
+            discrepancies.put(id, new Discrepancy(outcome, /* isFromBank= */ false, shown, cents, day, /* isOpen= */ true));
+        }
+        return outcome;
+    }
+}

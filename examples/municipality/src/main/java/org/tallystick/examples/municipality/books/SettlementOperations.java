@@ -1,0 +1,135 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.contract.Blob;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.examples.municipality.books.BookEntry.EntryKind;
+import org.tallystick.model.Hash;
+import java.time.Instant;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import java.time.YearMonth;
+
+/** What the pages ask about paying and netting. Cents include VAT, and are negative for what the organisation owes or pays. */
+public final class SettlementOperations {
+    private SettlementOperations() {}
+
+    /** What is open with each party for the work up to a period, or for all work. */
+    public record ShowBalances(Optional<YearMonth> until) implements Operation.Read<BalanceSheet> {}
+
+    /** The settlements are all that are unfinished, and the newest others. */
+    public record BalanceSheet(
+            List<PartyBalance> parties, List<SettlementView> settlements, List<OpenDiscrepancy> discrepancies) {}
+
+    /**
+     * The open documents with one party.
+     *
+     * @param payment what a payment would come to; empty if there is nothing to pay
+     * @param netting what a netting would come to; empty unless each has billed the other
+     * @param isPrepared whether an order for this party waits for a second person
+     */
+    public record PartyBalance(
+            String party,
+            String name,
+            List<OpenItem> items,
+            Optional<Long> payment,
+            Optional<Long> netting,
+            boolean isPrepared) {}
+
+    /** An invoice or a credit note, with the cents that have moved by this organisation's word and by the other party's. */
+    public record OpenItem(
+            InvoiceId id, String reference, EntryKind kind, LocalDate payBy, long cents, long ownWord, long otherWord) {}
+
+    /** Where a settlement is, for this organisation. */
+    public enum SettlementStage {
+        /** The other party proposes a netting. */
+        TO_SIGN,
+        /** This organisation has proposed it. */
+        PROPOSED,
+        /** A payment, a credit note or new particulars have made the proposal impossible. */
+        OVERTAKEN,
+        /** A party has dropped the proposal. */
+        DECLINED,
+        /** Its payment file has not been downloaded. */
+        TO_FETCH,
+        /** It is in no file, and can only join one by a new order. */
+        HELD,
+        /** Its file has been downloaded, and the debit is not yet noted in full. */
+        SENT,
+        /** The other party is to pay. */
+        AWAITED,
+        /** All of it has moved, by this organisation's word. */
+        PAID
+    }
+
+    /** A payment or a netting. */
+    public record SettlementView(
+            long number,
+            String reference,
+            boolean isNetting,
+            String name,
+            long cents,
+            Instant at,
+            SettlementStage stage) {}
+
+    /** One settlement in full. */
+    public record ShowSettlement(long settlement) implements Operation.Read<SettlementDetails> {}
+
+    /**
+     * The account is that of the payee; empty if its particulars are erased.
+     *
+     * @param otherWord empty for an outside supplier, which gives none
+     * @param fetched when its payment file was first downloaded
+     */
+    public record SettlementDetails(
+            SettlementView view,
+            String account,
+            long ownWord,
+            Optional<Long> otherWord,
+            Optional<Instant> fetched,
+            List<OpenItem> items) {}
+
+    /** Prepares one order, and so one payment file, for some suppliers; for all if none is named. */
+    public record PreparePayments(
+            @MaxItems(200) List<Party> payees, Optional<YearMonth> until) implements Operation.Write<Draft> {}
+
+    /** Prepares the order that proposes to net all that is open with a member. */
+    public record PrepareNetting(Party other, Optional<YearMonth> until) implements Operation.Write<Draft> {}
+
+    /** Prepares the order that signs a proposed netting. */
+    public record SignNetting(long settlement) implements Operation.Write<Draft> {}
+
+    /** Declines or withdraws a proposal. One person can do that. */
+    public record DropNetting(long settlement) implements Operation.Write<Void> {}
+
+    /** Prepares the order that takes back the payments noted for an invoice or a settlement. A payer's transfer is ordered again. */
+    public record PrepareUndo(@MaxBytes(100) String reference) implements Operation.Write<Draft> {}
+
+    /** The payment file that has a settlement. A second download must say that it is one. */
+    public record FetchTransferFile(long settlement, PainVersion version, boolean again)
+            implements Operation.Write<TransferFile> {}
+
+    /** A pain.001. */
+    public record TransferFile(String name, Blob content) {}
+
+    /** Notes the payments in a camt.053 or camt.054, or in a ZIP of them. Harmless to repeat. */
+    public record ImportStatement(Blob file) implements Operation.Write<StatementResult> {}
+
+    /** The transfers that name a reference, and the number of the others. */
+    public record StatementResult(List<MatchedTransfer> transfers, int unrelated) {}
+
+    /** A transfer, and what became of it. */
+    public record MatchedTransfer(LocalDate day, String reference, long cents, ReportOutcome outcome) {}
+
+    /** A discrepancy with the id of its dossier. */
+    public record OpenDiscrepancy(Hash id, Discrepancy found) {}
+
+    /** A person has dealt with a discrepancy. */
+    public record CloseDiscrepancy(Hash id) implements Operation.Write<Void> {}
+}

@@ -1,0 +1,86 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.model.Amount;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import java.util.function.Predicate;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import java.time.YearMonth;
+
+import java.util.function.ToIntFunction;
+import org.tallystick.contracts.agreement.InvoiceRecords;
+
+/**
+ * Chooses the documents of a payment or a netting. An invoice goes with all its open credit notes, or not at all; the oldest go first.
+ *
+ * @param unsettled the organisation's documents that are in no settlement, the oldest first
+ * @param profileOf the version of a party's present particulars
+ */
+record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> profileOf) {
+    /** Of the work up to a period, or of all. */
+    static SettlementPlans of(OwnBooks books, Optional<YearMonth> until) {
+        List<Due> dues = books.unsettled().stream()
+                .filter(due -> until.isEmpty() || !due.row().period().isAfter(until.get()))
+                .toList();
+        return new SettlementPlans(books.party(), dues, books.directory()::versionOf);
+    }
+
+    List<Party> counterparties() {
+        return unsettled.stream().map(due -> due.otherThan(own)).distinct().toList();
+    }
+
+    List<Due> with(Party other) {
+        return unsettled.stream().filter(due -> due.otherThan(own).equals(other)).toList();
+    }
+
+    /** Purchases, and own credit notes on invoices that are settled already. Empty if the other party owes on balance. */
+    Optional<SettlementPlan> payment(Party payee) {
+        List<Due> chosen = choose(
+                payee,
+                List.of(own),
+                group -> group.stream().allMatch(due -> due.row().client().equals(own) || due.row().credits().isPresent()));
+        long balance = balanceOf(chosen);
+        return chosen.isEmpty() || balance > 0 ? Optional.empty() : Optional.of(plan(own, payee, chosen, false));
+    }
+
+    /** Empty unless each has billed the other. */
+    Optional<SettlementPlan> netting(Party other) {
+        List<Due> chosen = choose(other, List.of(own, other), group -> true);
+        if (chosen.stream().map(due -> due.id().supplier()).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(balanceOf(chosen) > 0 ? plan(other, own, chosen, true) : plan(own, other, chosen, true));
+    }
+
+    private List<Due> choose(Party other, List<Party> signers, Predicate<List<Due>> fits) {
+        Map<InvoiceId, List<Due>> groups = with(other).stream()
+                .collect(Collectors.groupingBy(
+                        due -> due.row().credits().orElse(due.id()), LinkedHashMap::new, Collectors.toList()));
+        List<Due> chosen = new ArrayList<>();
+        for (List<Due> group : groups.values()) {
+            List<Due> open = group.stream().filter(due -> signers.stream().allMatch(due.row()::isOpenFor)).toList();
+            boolean leavesCreditOut = group.stream()
+                    .anyMatch(due -> due.row().credits().isPresent() && due.row().isOpenFor(due.row().client()) && !open.contains(due));
+            if (!leavesCreditOut && fits.test(group) && chosen.size() + open.size() <= InvoiceRecords.MAX_SETTLED) {
+                chosen.addAll(open);
+            }
+        }
+        return chosen;
+    }
+
+    private long balanceOf(List<Due> dues) {
+        return dues.stream().mapToLong(due -> due.row().centsFor(own)).sum();
+    }
+
+    private SettlementPlan plan(Party payer, Party payee, List<Due> dues, boolean isNetting) {
+        List<InvoiceId> ids = dues.stream().map(Due::id).toList();
+        return new SettlementPlan(payer, payee, ids, Amount.of(Math.abs(balanceOf(dues))), profileOf.applyAsInt(payee), isNetting);
+    }
+}

@@ -1,0 +1,118 @@
+package org.tallystick.examples.municipality.books;
+
+import org.tallystick.contract.Blob;
+import org.tallystick.model.Bytes;
+import java.util.stream.Collectors;
+import org.tallystick.application.bank.PaymentFile.Credit;
+import org.tallystick.application.bank.PaymentFile.Debtor;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import org.tallystick.model.Hash;
+import org.tallystick.application.bank.Iban;
+import java.time.Instant;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.application.bank.PaymentFile;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.WriteRequest;
+
+import org.tallystick.application.Dossiers.Kind;
+
+/**
+ * The payment file of an order. Its first download fixes its transfers and its day. A later one has the same id and the same
+ * transfers, so a bank takes only one of them.
+ */
+record TransferFiles(OwnBooks books) {
+    /** A file has been downloaded. There is one for each order. */
+    record TransferHandout(List<Long> settlements) {
+        static final Kind<TransferHandout> KIND = Kind.of(TransferHandout.class).listed();
+    }
+
+    Optional<Version<TransferHandout>> handoutOf(Hash order) {
+        return books.organisation().dossiers().find(idOf(order), TransferHandout.class);
+    }
+
+    /** The settlements in the file of the order whose id begins with some digits, as far as no later order has taken them. */
+    List<Settled> handedOut(String order) {
+        return books.orderedBy(order).stream().filter(this::isHandedOut).toList();
+    }
+
+    boolean isHandedOut(Settled settled) {
+        return handoutOf(settled.row().order())
+                .filter(handout -> handout.value().settlements().contains(settled.number()))
+                .isPresent();
+    }
+
+    /** Whether a file may have it: neither side knows of a payment, and the account that was approved is still the payee's. */
+    boolean mayBeSent(Settled settled) {
+        Party payee = settled.plan().payee();
+        PartyRow present = books.kit().query(new PartyOf(payee)).orElseThrow();
+        String approved = books.accountOf(payee, settled.plan().profile());
+        return settled.row().paid().isZero()
+                && settled.row().received().isZero()
+                && present.suspended().isEmpty()
+                && !approved.isEmpty()
+                && approved.equals(books.accountOf(payee, present.version()));
+    }
+
+    TransferFile download(FetchTransferFile wish, WriteRequest request) {
+        Settled asked = books.getSettlement(wish.settlement());
+        Hash order = asked.row().order();
+        boolean isRunning = books.kit().orders().summary(order).filter(found -> !found.state().hasEnded()).isPresent();
+        Operation.require(!isRunning, "OrderStillRuns");
+        List<Settled> ordered = books.orderedBy(order.toHex());
+        Operation.require(ordered.stream().anyMatch(one -> one.number() == asked.number()), "NothingToTransfer");
+        List<Settled> sendable = ordered.stream().filter(this::mayBeSent).toList();
+        List<Long> numbers = sendable.stream().map(Settled::number).toList();
+        Operation.require(numbers.contains(asked.number()), "FileOutdated");
+
+        Optional<Version<TransferHandout>> earlier = handoutOf(order);
+        if (earlier.isPresent()) {
+            List<Long> fixed = earlier.get().value().settlements();
+            Operation.require(numbers.containsAll(fixed) && fixed.contains(asked.number()), "FileOutdated");
+            Operation.require(wish.again(), "FileFetchedBefore");
+        }
+        Version<TransferHandout> handout =
+                earlier.orElseGet(() -> request.file(Edit.create(idOf(order), new TransferHandout(numbers))));
+        List<Credit> credits = sendable.stream()
+                .filter(one -> handout.value().settlements().contains(one.number()))
+                .map(this::creditOf)
+                .toList();
+        LocalDate execution = PaymentFile.businessDayFrom(Town.day(handout.at()).plusDays(1));
+        PaymentFile file = new PaymentFile(BookReferences.ofFile(order), handout.at(), execution, debtorAt(handout.at()), credits);
+        return new TransferFile(file.id() + ".xml", Blob.of(Bytes.wrap(file.toXml(wish.version()))));
+    }
+
+    private Hash idOf(Hash order) {
+        return books.references().hash("handout", order.toHex());
+    }
+
+    private Debtor debtorAt(Instant moment) {
+        Particulars own = books.directory().findAt(books.party(), moment).orElseThrow();
+        return new Debtor(own.name(), new Iban(own.iban()), "", own.street(), own.postcode(), own.city(), "NL");
+    }
+
+    /** The reference stands first, since a bank cuts a long text. */
+    private Credit creditOf(Settled settled) {
+        SettlementPlan plan = settled.plan();
+        Particulars payee = books.directory().get(plan.payee(), plan.profile());
+        String numbers = plan.invoices().stream().map(InvoiceId::printed).collect(Collectors.joining(" "));
+        return new Credit(
+                books.references().ofTransfer(settled.number(), settled.row().attempt()),
+                payee.name(),
+                new Iban(payee.iban()),
+                plan.amount().units(),
+                books.references().ofSettlement(settled.number()) + " " + (plan.netting() ? "verrekening" : numbers));
+    }
+}

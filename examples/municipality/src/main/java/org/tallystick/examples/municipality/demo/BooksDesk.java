@@ -1,0 +1,167 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.util.concurrent.locks.LockSupport;
+import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.model.Bytes;
+import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
+import org.tallystick.application.Orders.Draft;
+import java.time.Duration;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import java.util.HashSet;
+import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import java.io.IOException;
+import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.application.Operation;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import java.util.Optional;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
+import java.util.Set;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementDetails;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalances;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
+import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
+import java.nio.charset.StandardCharsets;
+import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
+import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
+import java.io.UncheckedIOException;
+
+/**
+ * Does over HTTP what an organisation's screens for payments and for the financial system do. It holds no state, and each step can be
+ * repeated after a node was killed. Safe for use by several threads; methods block.
+ */
+public record BooksDesk(MadeUpOrganisation organisation) {
+    /** The node delivers once a second, so asking more often only costs it time. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** Its made-up financial system. */
+    public MadeUpBookkeeper bookkeeper() {
+        return organisation.region().finance().of(organisation.id());
+    }
+
+    /** The state of the link, without a list of entries. */
+    public DeliveryStatus deliveries() {
+        return organisation.manager().call(new ShowDeliveries(Optional.of(1L)));
+    }
+
+    /** Returns when the financial system has all entries that the node knows, and the node has answered all its reports. */
+    public void awaitDelivered() {
+        organisation.manager().call(new HurryLink());
+        Patience.await("the financial system of " + organisation.id(), () -> {
+            BookProgress progress = deliveries().progress();
+            boolean isDone = progress.handled() == progress.last() && bookkeeper().isIdle();
+            if (!isDone) {
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+            return isDone;
+        });
+    }
+
+    /** What is open, and the settlements. */
+    public BalanceSheet balances() {
+        return organisation.manager().call(new ShowBalances(Optional.empty()));
+    }
+
+    /** Two budget holders propose to net all that is open with another organisation. False unless each has billed the other. */
+    public boolean proposeNetting(MadeUpOrganisation other) {
+        return unless(List.of("NothingToNet", "NettingProposed"), new PrepareNetting(new Party(other.id()), Optional.empty()));
+    }
+
+    /** Two budget holders sign each netting that waits for them. Returns how many. */
+    public int signNettings() {
+        List<SettlementView> waiting = at(SettlementStage.TO_SIGN);
+        waiting.forEach(netting -> organisation.carryOut(new SignNetting(netting.number())));
+        return waiting.size();
+    }
+
+    /** Proposes a netting, which the other organisation signs. Returns whether there was one. */
+    public boolean net(MadeUpOrganisation other) {
+        organisation.catchUpWith(other);
+        proposeNetting(other);
+        other.catchUpWith(organisation);
+        boolean isNetted = new BooksDesk(other).signNettings() > 0;
+        organisation.catchUpWith(other);
+        return isNetted;
+    }
+
+    /** Two budget holders order the payment of all that is open. False if nothing is. */
+    public boolean orderPayments() {
+        return unless(List.of("NothingToPay"), new PreparePayments(List.of(), Optional.empty()));
+    }
+
+    /** Downloads each payment file of which the bank has debited nothing. */
+    public List<byte[]> fetchFiles() {
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        Set<String> covered = new HashSet<>();
+        for (SettlementView view : at(SettlementStage.TO_FETCH, SettlementStage.SENT)) {
+            if (covered.stream().noneMatch(text -> text.contains(view.reference() + "-"))) {
+                TransferFile file = organisation.manager().call(new FetchTransferFile(view.number(), PainVersion.V09, true));
+                files.put(file.name(), bytesOf(file));
+                covered.add(new String(files.get(file.name()), StandardCharsets.UTF_8));
+            }
+        }
+        return List.copyOf(files.values());
+    }
+
+    /** Uploads a bank statement. */
+    public StatementResult upload(byte[] statement) {
+        return organisation.manager().call(new ImportStatement(Blob.of(Bytes.copyOf(statement))));
+    }
+
+    /** Orders all payments, gives each file to a made-up bank, and uploads its statement. Returns the files. */
+    public List<byte[]> pay() {
+        orderPayments();
+        List<byte[]> files = fetchFiles();
+        files.forEach(file -> upload(MadeUpBank.answer(file)));
+        return files;
+    }
+
+    /** Its financial system sees the money that other organisations have sent, and reports it. Returns when the node has answered. */
+    public void receive() {
+        awaitDelivered();
+        for (SettlementView view : at(SettlementStage.AWAITED)) {
+            SettlementDetails details = organisation.manager().call(new ShowSettlement(view.number()));
+            long unnoted = details.otherWord().orElse(0L) - details.ownWord();
+            if (unnoted > 0) {
+                bookkeeper().notePayment(view.reference(), unnoted, organisation.region().today());
+            }
+        }
+        awaitDelivered();
+    }
+
+    /** The content of a download. */
+    public static byte[] bytesOf(TransferFile file) {
+        try (InputStream content = file.content().open()) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<SettlementView> at(SettlementStage... stages) {
+        return balances().settlements().stream().filter(view -> List.of(stages).contains(view.stage())).toList();
+    }
+
+    private boolean unless(List<String> harmless, Operation.Write<Draft> operation) {
+        try {
+            organisation.carryOut(operation);
+            return true;
+        } catch (OperationRejectedException refusal) {
+            if (harmless.contains(refusal.getMessage())) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+}
