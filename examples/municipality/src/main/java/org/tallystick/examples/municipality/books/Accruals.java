@@ -1,14 +1,14 @@
 package org.tallystick.examples.municipality.books;
 
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.application.Clerk;
 import org.tallystick.contracts.agreement.InvoiceRecords.AccrueYear;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
-import org.tallystick.application.Clerk;
-import java.util.stream.Collectors;
-import org.tallystick.model.Hash;
-import java.time.LocalDate;
-import java.util.Set;
 import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
-import java.time.YearMonth;
+import org.tallystick.model.Hash;
 
 /** Has the contract accrue the unbilled work of each agreement whose cut-off has passed. It looks once a day. For one thread. */
 final class Accruals {
@@ -34,7 +34,9 @@ final class Accruals {
                 .lists()
                 .select(
                         UNBILLED,
-                        row -> new AccrueYear(Hash.fromHex(row.getString(1)), YearMonth.parse(row.getString(2)).getYear()),
+                        row -> new AccrueYear(
+                                Hash.fromHex(row.getString(1)),
+                                YearMonth.parse(row.getString(2)).getYear()),
                         books.party().name(),
                         books.party().name(),
                         YearMonth.of(today.getYear(), 1).toString())
@@ -47,7 +49,14 @@ final class Accruals {
     }
 
     private LocalDate cutOff(AccrueYear year) {
-        int version = books.kit().query(new AgreementOf(year.agreement())).orElseThrow().version();
-        return books.kit().query(new TermsOf(year.agreement(), version)).orElseThrow().terms().cutOff(year.year());
+        int version = books.kit()
+                .query(new AgreementOf(year.agreement()))
+                .orElseThrow()
+                .version();
+        return books.kit()
+                .query(new TermsOf(year.agreement(), version))
+                .orElseThrow()
+                .terms()
+                .cutOff(year.year());
     }
 }

@@ -1,10 +1,7 @@
 package org.tallystick.examples.municipality.books;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.bank.BankStatement;
 import org.tallystick.application.bank.BankStatement.Detail;

@@ -1,28 +1,27 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.examples.municipality.books.BookEntry.AccountPurpose;
-import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
-import org.tallystick.examples.municipality.agreements.Agreements;
-import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
-import org.tallystick.model.Bytes;
-import org.tallystick.examples.municipality.agreements.Wording.Codes;
-import org.tallystick.examples.municipality.books.OwnBooks.Due;
-import org.tallystick.examples.municipality.books.BookEntry.EntryKind;
-import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
-import org.tallystick.examples.municipality.invoices.Invoices;
-import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.InvoiceRecords.PostingKind;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsId;
 import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.agreements.Wording;
-
+import org.tallystick.examples.municipality.agreements.Wording.Codes;
+import org.tallystick.examples.municipality.books.BookEntry.AccountPurpose;
+import org.tallystick.examples.municipality.books.BookEntry.EntryKind;
+import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 import org.tallystick.examples.municipality.books.JournalLines.TradeSide;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.examples.municipality.invoices.Invoices;
+import org.tallystick.model.Bytes;
 
 /** Makes entries of the ledger's postings. Safe for use by several threads; methods block. */
 final class BookEntries implements Courier.Source {
@@ -54,7 +53,8 @@ final class BookEntries implements Courier.Source {
         BookEntry entry = whole(number);
         Map<String, Bytes> files = posting.invoice()
                 .filter(id -> posting.kind() == PostingKind.INVOICE)
-                .map(id -> Map.of("invoice.xml", Bytes.wrap(invoices.xml(id)), "invoice.proof", Bytes.wrap(invoices.proof(id))))
+                .map(id -> Map.of(
+                        "invoice.xml", Bytes.wrap(invoices.xml(id)), "invoice.proof", Bytes.wrap(invoices.proof(id))))
                 .orElse(Map.of());
         return new Parcel(entry.key(), entry, files);
     }
@@ -95,9 +95,12 @@ final class BookEntries implements Courier.Source {
         } else if (posting.terms().isPresent()) {
             TermsId id = posting.terms().get();
             AgreementTerms terms = termsOf(id);
-            String reference = "accrual:" + posting.year() + "-" + id.agreement().toHex().substring(0, 12) + "-" + id.version();
+            String reference =
+                    "accrual:" + posting.year() + "-" + id.agreement().toHex().substring(0, 12) + "-" + id.version();
             return new Subject(
-                    EntryKind.ACCRUAL, reference, terms.client().equals(books.party()) ? terms.supplier() : terms.client());
+                    EntryKind.ACCRUAL,
+                    reference,
+                    terms.client().equals(books.party()) ? terms.supplier() : terms.client());
         }
         SettlementPlan plan = books.getSettlement(posting.settlement()).plan();
         EntryKind kind = plan.netting() ? EntryKind.NETTING : EntryKind.SETTLEMENT;
@@ -128,7 +131,8 @@ final class BookEntries implements Courier.Source {
         InvoiceRow row = invoices.get(id);
         TradeSide side = TradeSide.of(books.party(), row.client());
         Codes codes = codesOf(new TermsId(row.agreement(), row.version()), side);
-        return new JournalLines().invoice(side, codes, BookReferences.of(id), posting, row.tax().units());
+        return new JournalLines()
+                .invoice(side, codes, BookReferences.of(id), posting, row.tax().units());
     }
 
     private JournalLines ofAccrual(BookPosting posting, TermsId id) {
@@ -165,7 +169,10 @@ final class BookEntries implements Courier.Source {
     }
 
     private AgreementTerms termsOf(TermsId id) {
-        return books.kit().query(new TermsOf(id.agreement(), id.version())).orElseThrow().terms();
+        return books.kit()
+                .query(new TermsOf(id.agreement(), id.version()))
+                .orElseThrow()
+                .terms();
     }
 
     private Due due(InvoiceId id) {

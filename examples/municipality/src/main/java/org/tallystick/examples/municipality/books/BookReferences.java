@@ -1,16 +1,16 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.crypto.Sha256;
 import java.util.stream.Stream;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * The references by which banks and financial systems know an organisation's documents. They follow from the ledger alone, so a node
@@ -51,13 +51,21 @@ record BookReferences(Hash chainId, Party own) {
     /** Its end depends on the content, so an entry that takes the number of one lost in a recovery is no duplicate of that. */
     String keyOf(long number, String content) {
         String series = hash("series").toHex().substring(0, 12);
-        return String.format(Locale.ROOT, "%s-%010d-%s", series, number, hash(content).toHex().substring(0, 8));
+        return String.format(
+                Locale.ROOT,
+                "%s-%010d-%s",
+                series,
+                number,
+                hash(content).toHex().substring(0, 8));
     }
 
     /** A hash of some values, of this ledger and organisation. */
     Hash hash(Object... values) {
         StringBuilder text = new StringBuilder(chainId.toHex() + own.name());
-        Stream.of(values).map(String::valueOf).forEach(value -> text.append('\n').append(value.length()).append(':').append(value));
+        Stream.of(values)
+                .map(String::valueOf)
+                .forEach(value ->
+                        text.append('\n').append(value.length()).append(':').append(value));
         return Sha256.hash(Bytes.utf8(text.toString()));
     }
 
@@ -97,7 +105,10 @@ record BookReferences(Hash chainId, Party own) {
 
     /** The first digits of the order whose payment file a text names. */
     static Optional<String> orderIn(String text) {
-        return FILE.matcher(text).results().findFirst().map(found -> found.group(1).toLowerCase(Locale.ROOT));
+        return FILE.matcher(text)
+                .results()
+                .findFirst()
+                .map(found -> found.group(1).toLowerCase(Locale.ROOT));
     }
 
     private String prefix() {

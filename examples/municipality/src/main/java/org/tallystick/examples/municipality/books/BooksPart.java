@@ -1,32 +1,31 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
-import org.tallystick.examples.municipality.books.SettlementOperations.CloseDiscrepancy;
-import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
-import org.tallystick.application.Application.Definition;
-import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
-import java.time.Duration;
-import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
-import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
-import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
-import java.io.InputStream;
-import java.util.List;
-import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
-import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
-import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
-import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
-import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalances;
-import org.tallystick.examples.municipality.books.DeliveryOperations.ShowBookEntry;
-import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
-import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
-import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
-import org.tallystick.application.Dossiers.Version;
-
 import static org.tallystick.examples.municipality.Organisation.APPROVERS;
 import static org.tallystick.examples.municipality.Organisation.BUDGET_HOLDERS;
 
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
+import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
+import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowBookEntry;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
+import org.tallystick.examples.municipality.books.SettlementOperations.CloseDiscrepancy;
+import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalances;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
+import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
 import org.tallystick.examples.municipality.books.TransferFiles.TransferHandout;
 import org.tallystick.node.NodeApplication.Option;
 
@@ -72,13 +71,17 @@ public final class BooksPart {
         SettlementViews views = new SettlementViews(books);
         TransferOrders orders = new TransferOrders(books);
         orders.kinds().forEach(application::order);
-        application.read(ShowBalances.class, APPROVERS, (show, request) -> views.sheet(show.until(), orders.prepared()));
+        application.read(
+                ShowBalances.class, APPROVERS, (show, request) -> views.sheet(show.until(), orders.prepared()));
         application.read(ShowSettlement.class, APPROVERS, (show, request) -> views.details(show.settlement()));
         application.write(PreparePayments.class, BUDGET_HOLDERS, orders::pay);
         application.write(PrepareNetting.class, BUDGET_HOLDERS, orders::propose);
         application.write(SignNetting.class, BUDGET_HOLDERS, orders::sign);
         application.write(PrepareUndo.class, BUDGET_HOLDERS, orders::undo);
-        application.act(DropNetting.class, BUDGET_HOLDERS, (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
+        application.act(
+                DropNetting.class,
+                BUDGET_HOLDERS,
+                (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
         application.write(FetchTransferFile.class, APPROVERS, new TransferFiles(books)::download);
         application.write(ImportStatement.class, APPROVERS, (upload, request) -> {
             try (InputStream content = upload.file().open()) {

@@ -1,25 +1,24 @@
 package org.tallystick.examples.municipality.books;
 
 import java.util.ArrayList;
-import org.tallystick.examples.municipality.books.DeliveryOperations.AsideEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
-import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
-import org.tallystick.contract.Call;
-import org.tallystick.application.Clerk;
-import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
-import org.tallystick.examples.municipality.books.DeliveryOperations.LinkTrouble;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
 import org.tallystick.contracts.agreement.InvoiceRecords.NoteDelivery;
-import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
-import org.tallystick.application.Operation;
-import java.util.Optional;
 import org.tallystick.contracts.agreement.InvoiceRecords.PostingKind;
-import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
-
 import org.tallystick.examples.municipality.books.Backoff.Streak;
+import org.tallystick.examples.municipality.books.DeliveryOperations.AsideEntry;
+import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
+import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
+import org.tallystick.examples.municipality.books.DeliveryOperations.LinkTrouble;
+import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
+import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
 
 /** Runs the link to the financial system, and answers for it. Safe for use by several threads, with one for each of the two tasks. */
 final class Deliveries {
@@ -71,10 +70,13 @@ final class Deliveries {
     List<String> warnings() {
         BookProgress progress = lastSeen;
         List<String> warnings = new ArrayList<>();
-        lasting(delivering).ifPresent(streak -> warnings.add("The financial system has not got entry " + (progress.handled() + 1)
-                + " of " + progress.last() + " since " + streak.since() + ": " + streak.fault().getMessage() + ". The node tries again."));
-        lasting(reading).ifPresent(streak -> warnings.add("The financial system's reports are unread since " + streak.since()
-                + ": " + streak.fault().getMessage() + ". The node tries again."));
+        lasting(delivering)
+                .ifPresent(streak -> warnings.add("The financial system has not got entry " + (progress.handled() + 1)
+                        + " of " + progress.last() + " since " + streak.since() + ": "
+                        + streak.fault().getMessage() + ". The node tries again."));
+        lasting(reading)
+                .ifPresent(streak -> warnings.add("The financial system's reports are unread since " + streak.since()
+                        + ": " + streak.fault().getMessage() + ". The node tries again."));
         if (progress.aside() > 0) {
             warnings.add("Entries that the financial system does not have are set aside: " + progress.aside()
                     + ". Offer them again, or book them by hand, on the screen Financial system.");
@@ -100,7 +102,9 @@ final class Deliveries {
                 aside.stream()
                         .limit(PAGE)
                         .map(number -> new AsideEntry(
-                                entries.withoutLines(number), courier.map(present -> present.reasonFor(number)).orElse("")))
+                                entries.withoutLines(number),
+                                courier.map(present -> present.reasonFor(number))
+                                        .orElse("")))
                         .toList(),
                 LongStream.iterate(newest, number -> number > 0, number -> number - 1)
                         .limit(PAGE)
@@ -110,7 +114,8 @@ final class Deliveries {
 
     private static Optional<LinkTrouble> troubleOf(Backoff backoff) {
         return backoff.streak()
-                .map(streak -> new LinkTrouble(streak.fault().kind(), streak.fault().status(), streak.since(), streak.nextTry()));
+                .map(streak -> new LinkTrouble(
+                        streak.fault().kind(), streak.fault().status(), streak.since(), streak.nextTry()));
     }
 
     BookEntry entry(long number) {
@@ -125,7 +130,8 @@ final class Deliveries {
     int offer(OfferEntries wish, Clerk clerk) {
         Courier present = courier.orElseThrow(() -> Operation.refusal("NoFinancialSystem"));
         long handled = books.progress().handled();
-        Operation.require(wish.numbers().stream().allMatch(number -> number >= 1 && number <= handled), "EntryNotInTurn");
+        Operation.require(
+                wish.numbers().stream().allMatch(number -> number >= 1 && number <= handled), "EntryNotInTurn");
         List<Long> aside = books.setAside();
         List<NoteDelivery> arrived = new ArrayList<>();
         int refused = 0;
@@ -147,7 +153,8 @@ final class Deliveries {
 
     void setAside(SetEntryAside wish, Clerk clerk) {
         BookProgress progress = books.progress();
-        Operation.require(wish.number() == progress.handled() + 1 && wish.number() <= progress.last(), "EntryNotInTurn");
+        Operation.require(
+                wish.number() == progress.handled() + 1 && wish.number() <= progress.last(), "EntryNotInTurn");
         clerk.call(new NoteDelivery(books.party(), wish.number(), true));
         hurry();
     }

@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import java.time.Instant;
 import java.util.List;
-import org.tallystick.model.MaxItems;
-import org.tallystick.application.Operation;
 import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.model.MaxItems;
 
 /** What the pages ask about the link to the financial system. */
 public final class DeliveryOperations {

@@ -1,16 +1,15 @@
 package org.tallystick.examples.municipality.books;
 
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.model.Hash;
 import org.tallystick.application.Dossiers.Index;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.application.Dossiers.Version;
-
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.model.Hash;
 
 /**
  * A payment or a report that was not noted, for a person to look into. It has none of a bank's free text.
@@ -37,11 +36,15 @@ public record Discrepancy(
     /** Files each under the id of what was seen, so one that has been dealt with does not come back. */
     static void raise(Organisation organisation, Map<Hash, Discrepancy> seen, Clerk clerk) {
         List<Edit<Discrepancy>> unknown = seen.entrySet().stream()
-                .filter(one -> organisation.dossiers().find(one.getKey(), Discrepancy.class).isEmpty())
+                .filter(one -> organisation
+                        .dossiers()
+                        .find(one.getKey(), Discrepancy.class)
+                        .isEmpty())
                 .map(one -> Edit.create(one.getKey(), one.getValue()))
                 .toList();
         if (!unknown.isEmpty()) {
-            clerk.fileAll(unknown.stream().limit(MAX_OPEN - open(organisation).size()).toList());
+            clerk.fileAll(
+                    unknown.stream().limit(MAX_OPEN - open(organisation).size()).toList());
         }
     }
 

@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.examples.municipality.books.BookEntry.AccountPurpose;
 import java.util.ArrayList;
-import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
-import org.tallystick.examples.municipality.agreements.Wording.Codes;
-import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 import java.util.List;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.examples.municipality.agreements.Wording.Codes;
+import org.tallystick.examples.municipality.books.BookEntry.AccountPurpose;
+import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 
 /** The double entry for each kind of entry. Here a debit is positive, and a credit negative. */
 final class JournalLines {
@@ -14,8 +14,16 @@ final class JournalLines {
 
     /** The accounts of one side of an agreement. */
     enum TradeSide {
-        SUPPLIER(AccountPurpose.DEBTORS, AccountPurpose.REVENUE, AccountPurpose.VAT_PAYABLE, AccountPurpose.ACCRUED_INCOME),
-        CLIENT(AccountPurpose.CREDITORS, AccountPurpose.COSTS, AccountPurpose.VAT_RECEIVABLE, AccountPurpose.ACCRUED_COSTS);
+        SUPPLIER(
+                AccountPurpose.DEBTORS,
+                AccountPurpose.REVENUE,
+                AccountPurpose.VAT_PAYABLE,
+                AccountPurpose.ACCRUED_INCOME),
+        CLIENT(
+                AccountPurpose.CREDITORS,
+                AccountPurpose.COSTS,
+                AccountPurpose.VAT_RECEIVABLE,
+                AccountPurpose.ACCRUED_COSTS);
 
         private final AccountPurpose open;
         private final AccountPurpose result;
@@ -68,7 +76,13 @@ final class JournalLines {
     private JournalLines add(int year, AccountPurpose purpose, Codes codes, String reference, long cents) {
         if (cents != 0) {
             lines.add(new JournalLine(
-                    year, purpose, codes.account(), codes.costCentre(), reference, Math.max(cents, 0), Math.max(-cents, 0)));
+                    year,
+                    purpose,
+                    codes.account(),
+                    codes.costCentre(),
+                    reference,
+                    Math.max(cents, 0),
+                    Math.max(-cents, 0)));
         }
         return this;
     }

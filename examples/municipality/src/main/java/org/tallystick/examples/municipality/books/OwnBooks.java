@@ -1,25 +1,25 @@
 package org.tallystick.examples.municipality.books;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
-import java.util.stream.IntStream;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import org.tallystick.application.Kit;
-import java.util.List;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.contracts.agreement.TermsRecords.Particulars;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.contracts.agreement.InvoiceRecords.PostingOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
-import java.util.stream.Stream;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 
 /** Reads what the ledger has of this organisation's books. Safe for use by several threads; methods block. */
 record OwnBooks(Organisation organisation) {
@@ -69,7 +69,8 @@ record OwnBooks(Organisation organisation) {
     List<Long> setAside() {
         return kit().lists()
                 .select(
-                        "select number from ledger_agreement_aside where party_name = ? order by number limit " + MAX_LISTED,
+                        "select number from ledger_agreement_aside where party_name = ? order by number limit "
+                                + MAX_LISTED,
                         row -> row.getLong(1),
                         party().name());
     }
@@ -88,7 +89,8 @@ record OwnBooks(Organisation organisation) {
     }
 
     List<Due> unsettledCredits() {
-        return dues("(client_name = ? or supplier_name = ?) and settlement = 0 and credits_number is not null and client_word_paid = 0");
+        return dues(
+                "(client_name = ? or supplier_name = ?) and settlement = 0 and credits_number is not null and client_word_paid = 0");
     }
 
     List<Due> numbered(int year, int number) {
@@ -96,7 +98,8 @@ record OwnBooks(Organisation organisation) {
     }
 
     private List<Due> dues(String condition, Object... further) {
-        Object[] arguments = Stream.concat(Stream.of(party().name(), party().name()), Stream.of(further)).toArray();
+        Object[] arguments = Stream.concat(Stream.of(party().name(), party().name()), Stream.of(further))
+                .toArray();
         return kit()
                 .lists()
                 .select(
@@ -111,7 +114,8 @@ record OwnBooks(Organisation organisation) {
     /** Empty also for a settlement between others. */
     Optional<Settled> settlement(long number) {
         return kit().query(new SettlementOf(number))
-                .filter(row -> row.plan().payer().equals(party()) || row.plan().payee().equals(party()))
+                .filter(row ->
+                        row.plan().payer().equals(party()) || row.plan().payee().equals(party()))
                 .map(row -> new Settled(number, row));
     }
 
@@ -121,8 +125,9 @@ record OwnBooks(Organisation organisation) {
 
     /** Proposals, and transfers that this organisation does not know as made. */
     List<Settled> unfinished() {
-        String condition = "state <> 'DECLINED' and ((plan_payer_name = ? and (state = 'PROPOSED' or paid < plan_amount))"
-                + " or (plan_payee_name = ? and (state = 'PROPOSED' or received < plan_amount)))";
+        String condition =
+                "state <> 'DECLINED' and ((plan_payer_name = ? and (state = 'PROPOSED' or paid < plan_amount))"
+                        + " or (plan_payee_name = ? and (state = 'PROPOSED' or received < plan_amount)))";
         return settlements(condition + " order by id", MAX_LISTED, party().name(), party().name());
     }
 
@@ -146,7 +151,10 @@ record OwnBooks(Organisation organisation) {
     }
 
     private List<Settled> settlements(String condition, int max, Object... arguments) {
-        return kit().lists().select(SETTLEMENTS + condition + " limit " + max, row -> row.getLong(1), arguments).stream()
+        return kit()
+                .lists()
+                .select(SETTLEMENTS + condition + " limit " + max, row -> row.getLong(1), arguments)
+                .stream()
                 .map(this::getSettlement)
                 .toList();
     }

@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.model.Amount;
-import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import java.util.Optional;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.model.Amount;
 
 /**
  * What a payment is noted on: an invoice or a credit note, or else the settlement that has it.
@@ -15,7 +15,11 @@ import org.tallystick.contracts.agreement.TermsRecords.TermsState;
  */
 record Payable(String reference, boolean namesSettlement, Due due, Optional<Settled> settled) {
     static Payable of(OwnBooks books, Due due) {
-        return new Payable(BookReferences.of(due.id()), false, due, books.settlement(due.row().settlement()));
+        return new Payable(
+                BookReferences.of(due.id()),
+                false,
+                due,
+                books.settlement(due.row().settlement()));
     }
 
     static Payable of(OwnBooks books, Settled settled) {
@@ -35,7 +39,10 @@ record Payable(String reference, boolean namesSettlement, Due due, Optional<Sett
         return books.references().transfersIn(reference).stream()
                 .findFirst()
                 .flatMap(named -> ofSettlement(books, named.settlement()))
-                .or(() -> books.references().invoice(reference).flatMap(books::due).map(due -> of(books, due)));
+                .or(() -> books.references()
+                        .invoice(reference)
+                        .flatMap(books::due)
+                        .map(due -> of(books, due)));
     }
 
     /** The same for all references to one debt. */
@@ -45,16 +52,21 @@ record Payable(String reference, boolean namesSettlement, Due due, Optional<Sett
 
     /** 1 if the party is to receive, and -1 if it is to pay. */
     int direction(Party party) {
-        boolean pays = settled.map(found -> found.plan().payer().equals(party)).orElse(due.row().centsFor(party) < 0);
+        boolean pays = settled.map(found -> found.plan().payer().equals(party))
+                .orElse(due.row().centsFor(party) < 0);
         return pays ? -1 : 1;
     }
 
     Amount paid(Party party) {
-        return settled.map(found -> found.row().wordOf(party)).orElse(due.row().wordOf(party).paid());
+        return settled.map(found -> found.row().wordOf(party))
+                .orElse(due.row().wordOf(party).paid());
     }
 
     /** The cents that have yet to move, by the party's word. */
     long open(Party party) {
-        return settled.map(found -> found.plan().amount()).orElse(due.row().gross()).units() - paid(party).units();
+        return settled.map(found -> found.plan().amount())
+                        .orElse(due.row().gross())
+                        .units()
+                - paid(party).units();
     }
 }

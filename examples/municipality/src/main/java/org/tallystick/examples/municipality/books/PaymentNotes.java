@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.model.Amount;
-import org.tallystick.application.Clerk;
-import org.tallystick.model.Hash;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.time.LocalDate;
 import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Clerk;
 import org.tallystick.contracts.agreement.InvoiceRecords.MarkedPayment;
 import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
-import java.util.Optional;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 /** Judges the payments of one statement or one reading of reports, and then notes those that fit. For one thread. */
 final class PaymentNotes {
@@ -39,7 +39,8 @@ final class PaymentNotes {
     }
 
     Optional<NotePayment> under(Hash mark) {
-        return Optional.ofNullable(pending.get(mark)).or(() -> books.kit().query(new MarkedPayment(books.party(), mark)));
+        return Optional.ofNullable(pending.get(mark))
+                .or(() -> books.kit().query(new MarkedPayment(books.party(), mark)));
     }
 
     /** What is open of a debt after the payments so far; negative if the organisation is to pay. */
@@ -60,7 +61,9 @@ final class PaymentNotes {
         if (!outcome.needsAttention()) {
             long settlement = payable.settled().map(Settled::number).orElse(0L);
             Amount amount = Amount.of(Math.abs(cents));
-            pending.put(mark, new NotePayment(books.party(), payable.due().id(), settlement, amount, day, mark, isReported));
+            pending.put(
+                    mark,
+                    new NotePayment(books.party(), payable.due().id(), settlement, amount, day, mark, isReported));
             taken.merge(payable.identity(), amount.units(), Long::sum);
         }
         return outcome;
@@ -70,7 +73,8 @@ final class PaymentNotes {
         long open = open(payable);
         if (day.getYear() < FIRST_YEAR || day.getYear() > LAST_YEAR) {
             return ReportOutcome.UNREADABLE;
-        } else if (!payable.namesSettlement() && payable.settled().filter(found -> found.plan().netting()).isPresent()) {
+        } else if (!payable.namesSettlement()
+                && payable.settled().filter(found -> found.plan().netting()).isPresent()) {
             return ReportOutcome.NETTED;
         } else if (cents == 0 || cents == Long.MIN_VALUE) {
             return ReportOutcome.WRONG_AMOUNT;

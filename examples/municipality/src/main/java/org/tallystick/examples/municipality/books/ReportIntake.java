@@ -1,24 +1,23 @@
 package org.tallystick.examples.municipality.books;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
-import org.tallystick.application.Clerk;
-import org.tallystick.examples.municipality.books.OwnBooks.Due;
-import org.tallystick.model.Hash;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.time.LocalDate;
 import java.util.Map;
-import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
-
+import java.util.regex.Pattern;
+import org.tallystick.application.Clerk;
+import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.FinanceLink.Answer;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FinanceReport.Refused;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.model.Hash;
 
 /**
  * One reading of the financial system's reports. They are answered only when the ledger has them, so after a crash they are read
@@ -67,7 +66,8 @@ final class ReportIntake {
         if (due.isEmpty()) {
             return ReportOutcome.UNKNOWN_NUMBER;
         }
-        boolean isNew = !due.get().row().wordOf(books.party()).booked() && booked.add(due.get().id());
+        boolean isNew = !due.get().row().wordOf(books.party()).booked()
+                && booked.add(due.get().id());
         return isNew ? ReportOutcome.NOTED : ReportOutcome.DUPLICATE;
     }
 
@@ -83,12 +83,16 @@ final class ReportIntake {
     }
 
     /** A reference that could be free text is not kept. */
-    private ReportOutcome kept(FinanceReport report, ReportOutcome outcome, String reference, long cents, LocalDate day) {
+    private ReportOutcome kept(
+            FinanceReport report, ReportOutcome outcome, String reference, long cents, LocalDate day) {
         if (outcome.needsAttention()) {
-            boolean isPlain = reference.length() <= 100 && PLAIN_REFERENCE.matcher(reference).matches();
+            boolean isPlain = reference.length() <= 100
+                    && PLAIN_REFERENCE.matcher(reference).matches();
             String shown = isPlain ? reference : "";
-            Hash id = books.references().hash(books.kit().secret("discrepancy").toHex(), report.id(), outcome, shown, cents);
-            discrepancies.put(id, new Discrepancy(outcome, /* isFromBank= */ false, shown, cents, day, /* isOpen= */ true));
+            Hash id = books.references()
+                    .hash(books.kit().secret("discrepancy").toHex(), report.id(), outcome, shown, cents);
+            discrepancies.put(
+                    id, new Discrepancy(outcome, /* isFromBank= */ false, shown, cents, day, /* isOpen= */ true));
         }
         return outcome;
     }

@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.contract.Blob;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.BookEntry.EntryKind;
 import org.tallystick.model.Hash;
-import java.time.Instant;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import java.util.List;
-import java.time.LocalDate;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
-import java.time.YearMonth;
 
 /** What the pages ask about paying and netting. Cents include VAT, and are negative for what the organisation owes or pays. */
 public final class SettlementOperations {
@@ -44,7 +44,13 @@ public final class SettlementOperations {
 
     /** An invoice or a credit note, with the cents that have moved by this organisation's word and by the other party's. */
     public record OpenItem(
-            InvoiceId id, String reference, EntryKind kind, LocalDate payBy, long cents, long ownWord, long otherWord) {}
+            InvoiceId id,
+            String reference,
+            EntryKind kind,
+            LocalDate payBy,
+            long cents,
+            long ownWord,
+            long otherWord) {}
 
     /** Where a settlement is, for this organisation. */
     public enum SettlementStage {
@@ -96,8 +102,8 @@ public final class SettlementOperations {
             List<OpenItem> items) {}
 
     /** Prepares one order, and so one payment file, for some suppliers; for all if none is named. */
-    public record PreparePayments(
-            @MaxItems(200) List<Party> payees, Optional<YearMonth> until) implements Operation.Write<Draft> {}
+    public record PreparePayments(@MaxItems(200) List<Party> payees, Optional<YearMonth> until)
+            implements Operation.Write<Draft> {}
 
     /** Prepares the order that proposes to net all that is open with a member. */
     public record PrepareNetting(Party other, Optional<YearMonth> until) implements Operation.Write<Draft> {}

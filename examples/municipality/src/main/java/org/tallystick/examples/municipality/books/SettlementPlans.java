@@ -1,21 +1,20 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.model.Amount;
+import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.tallystick.examples.municipality.books.OwnBooks.Due;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
 import java.util.function.Predicate;
-import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
-import java.time.YearMonth;
-
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.tallystick.contracts.agreement.InvoiceRecords;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.model.Amount;
 
 /**
  * Chooses the documents of a payment or a netting. An invoice goes with all its open credit notes, or not at all; the oldest go first.
@@ -37,7 +36,9 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
     }
 
     List<Due> with(Party other) {
-        return unsettled.stream().filter(due -> due.otherThan(own).equals(other)).toList();
+        return unsettled.stream()
+                .filter(due -> due.otherThan(own).equals(other))
+                .toList();
     }
 
     /** Purchases, and own credit notes on invoices that are settled already. Empty if the other party owes on balance. */
@@ -45,7 +46,9 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
         List<Due> chosen = choose(
                 payee,
                 List.of(own),
-                group -> group.stream().allMatch(due -> due.row().client().equals(own) || due.row().credits().isPresent()));
+                group -> group.stream()
+                        .allMatch(due -> due.row().client().equals(own)
+                                || due.row().credits().isPresent()));
         long balance = balanceOf(chosen);
         return chosen.isEmpty() || balance > 0 ? Optional.empty() : Optional.of(plan(own, payee, chosen, false));
     }
@@ -65,9 +68,13 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
                         due -> due.row().credits().orElse(due.id()), LinkedHashMap::new, Collectors.toList()));
         List<Due> chosen = new ArrayList<>();
         for (List<Due> group : groups.values()) {
-            List<Due> open = group.stream().filter(due -> signers.stream().allMatch(due.row()::isOpenFor)).toList();
+            List<Due> open = group.stream()
+                    .filter(due -> signers.stream().allMatch(due.row()::isOpenFor))
+                    .toList();
             boolean leavesCreditOut = group.stream()
-                    .anyMatch(due -> due.row().credits().isPresent() && due.row().isOpenFor(due.row().client()) && !open.contains(due));
+                    .anyMatch(due -> due.row().credits().isPresent()
+                            && due.row().isOpenFor(due.row().client())
+                            && !open.contains(due));
             if (!leavesCreditOut && fits.test(group) && chosen.size() + open.size() <= InvoiceRecords.MAX_SETTLED) {
                 chosen.addAll(open);
             }
@@ -81,6 +88,7 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
 
     private SettlementPlan plan(Party payer, Party payee, List<Due> dues, boolean isNetting) {
         List<InvoiceId> ids = dues.stream().map(Due::id).toList();
-        return new SettlementPlan(payer, payee, ids, Amount.of(Math.abs(balanceOf(dues))), profileOf.applyAsInt(payee), isNetting);
+        return new SettlementPlan(
+                payer, payee, ids, Amount.of(Math.abs(balanceOf(dues))), profileOf.applyAsInt(payee), isNetting);
     }
 }

@@ -1,29 +1,29 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
+import java.time.YearMonth;
 import java.util.Comparator;
-import org.tallystick.examples.municipality.books.OwnBooks.Due;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.examples.municipality.books.SettlementOperations.OpenDiscrepancy;
-import org.tallystick.examples.municipality.books.SettlementOperations.OpenItem;
 import java.util.Optional;
-import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.examples.municipality.books.SettlementOperations.PartyBalance;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
-import org.tallystick.examples.municipality.books.OwnBooks.Settled;
-import org.tallystick.examples.municipality.books.SettlementOperations.SettlementDetails;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
+import org.tallystick.examples.municipality.books.SettlementOperations.OpenDiscrepancy;
+import org.tallystick.examples.municipality.books.SettlementOperations.OpenItem;
+import org.tallystick.examples.municipality.books.SettlementOperations.PartyBalance;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementDetails;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
-import java.util.stream.Stream;
-import org.tallystick.contracts.agreement.TermsRecords.TermsState;
-import java.util.TreeMap;
-import org.tallystick.application.Dossiers.Version;
-import java.time.YearMonth;
 
 /** What the screens show of debts and settlements. */
 record SettlementViews(OwnBooks books) {
@@ -39,7 +39,8 @@ record SettlementViews(OwnBooks books) {
                         plans.with(other).stream().map(this::itemOf).toList(),
                         plans.payment(other).map(this::centsOf),
                         plans.netting(other).map(this::centsOf),
-                        prepared.stream().anyMatch(call -> call.plan().otherThan(own).equals(other))))
+                        prepared.stream()
+                                .anyMatch(call -> call.plan().otherThan(own).equals(other))))
                 .toList();
         Map<Long, Settled> listed = new TreeMap<>(Comparator.reverseOrder());
         Stream.concat(books.newestSettlements(NEWEST).stream(), books.unfinished().stream())
@@ -47,7 +48,8 @@ record SettlementViews(OwnBooks books) {
         List<OpenDiscrepancy> discrepancies = Discrepancy.open(books.organisation()).stream()
                 .map(version -> new OpenDiscrepancy(version.id(), version.value()))
                 .toList();
-        return new BalanceSheet(parties, listed.values().stream().map(this::viewOf).toList(), discrepancies);
+        return new BalanceSheet(
+                parties, listed.values().stream().map(this::viewOf).toList(), discrepancies);
     }
 
     SettlementDetails details(long number) {
@@ -59,8 +61,12 @@ record SettlementViews(OwnBooks books) {
                 viewOf(settled),
                 books.accountOf(plan.payee(), plan.profile()),
                 settled.row().wordOf(books.party()).units(),
-                other.isOutside() ? Optional.empty() : Optional.of(settled.row().wordOf(other).units()),
-                files.handoutOf(settled.row().order()).filter(found -> files.isHandedOut(settled)).map(Version::at),
+                other.isOutside()
+                        ? Optional.empty()
+                        : Optional.of(settled.row().wordOf(other).units()),
+                files.handoutOf(settled.row().order())
+                        .filter(found -> files.isHandedOut(settled))
+                        .map(Version::at),
                 duesOf(plan).stream().map(this::itemOf).toList());
     }
 
@@ -80,7 +86,8 @@ record SettlementViews(OwnBooks books) {
         if (row.state() == TermsState.DECLINED) {
             return SettlementStage.DECLINED;
         } else if (row.state() == TermsState.PROPOSED) {
-            SettlementStage waiting = row.by().equals(books.party()) ? SettlementStage.PROPOSED : SettlementStage.TO_SIGN;
+            SettlementStage waiting =
+                    row.by().equals(books.party()) ? SettlementStage.PROPOSED : SettlementStage.TO_SIGN;
             return isPossible(row.plan()) ? waiting : SettlementStage.OVERTAKEN;
         } else if (row.wordOf(books.party()).equals(row.plan().amount())) {
             return SettlementStage.PAID;
@@ -91,7 +98,9 @@ record SettlementViews(OwnBooks books) {
         if (files.isHandedOut(settled)) {
             return SettlementStage.SENT;
         }
-        return files.mayBeSent(settled) && files.handoutOf(row.order()).isEmpty() ? SettlementStage.TO_FETCH : SettlementStage.HELD;
+        return files.mayBeSent(settled) && files.handoutOf(row.order()).isEmpty()
+                ? SettlementStage.TO_FETCH
+                : SettlementStage.HELD;
     }
 
     /** Whether the contract would take a plan now. */
@@ -101,7 +110,8 @@ record SettlementViews(OwnBooks books) {
         return books.directory().versionOf(plan.payee()) == plan.profile()
                 && dues.size() == listed.size()
                 && dues.stream()
-                        .allMatch(due -> due.row().isOpenFor(plan.payer()) && (!plan.netting() || due.row().isOpenFor(plan.payee())))
+                        .allMatch(due -> due.row().isOpenFor(plan.payer())
+                                && (!plan.netting() || due.row().isOpenFor(plan.payee())))
                 && books.unsettledCredits().stream()
                         .noneMatch(due -> !listed.contains(due.id())
                                 && listed.contains(due.row().credits().orElseThrow())
@@ -125,6 +135,8 @@ record SettlementViews(OwnBooks books) {
     }
 
     private long centsOf(SettlementPlan plan) {
-        return plan.payer().equals(books.party()) ? -plan.amount().units() : plan.amount().units();
+        return plan.payer().equals(books.party())
+                ? -plan.amount().units()
+                : plan.amount().units();
     }
 }

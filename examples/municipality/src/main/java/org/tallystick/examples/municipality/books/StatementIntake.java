@@ -1,25 +1,24 @@
 package org.tallystick.examples.municipality.books;
 
 import java.util.ArrayList;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.Clerk;
-import org.tallystick.model.Hash;
 import java.util.HashMap;
-import java.util.stream.IntStream;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.tallystick.examples.municipality.books.SettlementOperations.MatchedTransfer;
-import org.tallystick.application.Operation;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
+import java.util.stream.IntStream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Operation;
 import org.tallystick.application.UnreadableFileException;
-
+import org.tallystick.application.bank.BankStatement;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
 import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
+import org.tallystick.examples.municipality.books.SettlementOperations.MatchedTransfer;
+import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
+import org.tallystick.model.Hash;
 
 /**
  * One upload of bank statements. A transfer is matched by a reference, never by its amount alone. The file is not kept, since most of
@@ -59,11 +58,13 @@ final class StatementIntake {
     private static List<BankStatement> ownStatements(OwnBooks books, byte[] file) {
         try {
             List<BankStatement> own = BankStatement.read(file).stream()
-                    .filter(statement -> !statement.account().isEmpty() && books.hasAccount(books.party(), statement.account()))
+                    .filter(statement ->
+                            !statement.account().isEmpty() && books.hasAccount(books.party(), statement.account()))
                     .toList();
             Operation.require(!own.isEmpty(), "StatementOfOtherAccount");
             Operation.require(
-                    own.stream().noneMatch(statement -> statement.checkBalances() == BankStatement.BalanceCheck.DIFFERS),
+                    own.stream()
+                            .noneMatch(statement -> statement.checkBalances() == BankStatement.BalanceCheck.DIFFERS),
                     "StatementUnbalanced");
             return own;
         } catch (UnreadableFileException e) {
@@ -93,11 +94,22 @@ final class StatementIntake {
         if (match.outcome().needsAttention()) {
             String secret = books.kit().secret("discrepancy").toHex();
             Hash id = books.references()
-                    .hash(secret, transfer.bankReference(), transfer.day(), transfer.cents(), match.reference(), match.outcome());
+                    .hash(
+                            secret,
+                            transfer.bankReference(),
+                            transfer.day(),
+                            transfer.cents(),
+                            match.reference(),
+                            match.outcome());
             discrepancies.put(
                     id,
                     new Discrepancy(
-                            match.outcome(), /* isFromBank= */ true, match.reference(), transfer.cents(), transfer.day(), /* isOpen= */ true));
+                            match.outcome(),
+                            /* isFromBank= */ true,
+                            match.reference(),
+                            transfer.cents(),
+                            transfer.day(),
+                            /* isOpen= */ true));
         }
     }
 
@@ -117,12 +129,17 @@ final class StatementIntake {
 
     /** A bank that books a whole payment file as one entry. */
     private Match ofFile(BankTransfer transfer, String order) {
-        List<Payable> parts = new TransferFiles(books).handedOut(order).stream().map(settled -> Payable.of(books, settled)).toList();
+        List<Payable> parts = new TransferFiles(books)
+                .handedOut(order).stream()
+                        .map(settled -> Payable.of(books, settled))
+                        .toList();
         String reference = "TF" + order.toUpperCase(Locale.ROOT);
         if (parts.isEmpty()) {
             return new Match(reference, ReportOutcome.OLD_FILE);
         }
-        List<Long> cents = parts.stream().map(part -> -part.settled().orElseThrow().plan().amount().units()).toList();
+        List<Long> cents = parts.stream()
+                .map(part -> -part.settled().orElseThrow().plan().amount().units())
+                .toList();
         if (!transfer.isReturn() && cents.stream().mapToLong(Long::longValue).sum() != transfer.cents()) {
             return new Match(reference, ReportOutcome.WRONG_AMOUNT);
         }
@@ -130,7 +147,9 @@ final class StatementIntake {
     }
 
     private Match ofInvoices(BankTransfer transfer, List<PrintedNumber> numbers) {
-        String printed = new InvoiceId(books.party(), numbers.get(0).year(), numbers.get(0).number()).printed();
+        String printed = new InvoiceId(
+                        books.party(), numbers.get(0).year(), numbers.get(0).number())
+                .printed();
         if (numbers.size() > MAX_NAMED) {
             return new Match(printed, ReportOutcome.AMBIGUOUS);
         }
@@ -138,7 +157,8 @@ final class StatementIntake {
         for (PrintedNumber number : numbers) {
             List<Payable> candidates = candidatesFor(transfer, number);
             if (candidates.size() != 1) {
-                return new Match(printed, candidates.isEmpty() ? ReportOutcome.UNKNOWN_NUMBER : ReportOutcome.AMBIGUOUS);
+                return new Match(
+                        printed, candidates.isEmpty() ? ReportOutcome.UNKNOWN_NUMBER : ReportOutcome.AMBIGUOUS);
             }
             named.add(candidates.get(0));
         }
@@ -161,9 +181,13 @@ final class StatementIntake {
 
     /** Every supplier counts from 1, so the other account, and then the direction, must tell documents with one number apart. */
     private List<Payable> candidatesFor(BankTransfer transfer, PrintedNumber number) {
-        List<Payable> all = books.numbered(number.year(), number.number()).stream().map(due -> Payable.of(books, due)).toList();
-        String account = (transfer.cents() < 0) != transfer.isReturn() ? transfer.creditorAccount() : transfer.debtorAccount();
-        List<Payable> ofAccount = narrowed(all, one -> !account.isEmpty() && books.hasAccount(one.due().otherThan(books.party()), account));
+        List<Payable> all = books.numbered(number.year(), number.number()).stream()
+                .map(due -> Payable.of(books, due))
+                .toList();
+        String account =
+                (transfer.cents() < 0) != transfer.isReturn() ? transfer.creditorAccount() : transfer.debtorAccount();
+        List<Payable> ofAccount = narrowed(
+                all, one -> !account.isEmpty() && books.hasAccount(one.due().otherThan(books.party()), account));
         int direction = Long.signum(transfer.cents()) * (transfer.isReturn() ? -1 : 1);
         return narrowed(ofAccount, one -> one.direction(books.party()) == direction);
     }
@@ -178,7 +202,10 @@ final class StatementIntake {
         List<ReportOutcome> outcomes = IntStream.range(0, parts.size())
                 .mapToObj(index -> note(transfer, parts.get(index), cents.get(index), false))
                 .toList();
-        return outcomes.stream().filter(ReportOutcome::needsAttention).findFirst().orElse(outcomes.get(0));
+        return outcomes.stream()
+                .filter(ReportOutcome::needsAttention)
+                .findFirst()
+                .orElse(outcomes.get(0));
     }
 
     private ReportOutcome note(BankTransfer transfer, Payable payable, long cents, boolean isOfOldFile) {
@@ -191,7 +218,9 @@ final class StatementIntake {
             return ReportOutcome.DUPLICATE;
         } else if (isOfOldFile) {
             return ReportOutcome.OLD_FILE;
-        } else if (transfer.cents() < 0 && !transfer.creditorAccount().isEmpty() && !mayGet(payable, transfer.creditorAccount())) {
+        } else if (transfer.cents() < 0
+                && !transfer.creditorAccount().isEmpty()
+                && !mayGet(payable, transfer.creditorAccount())) {
             return ReportOutcome.WRONG_ACCOUNT;
         }
         return payments.add(mark, payable, cents, transfer.day());
@@ -200,7 +229,9 @@ final class StatementIntake {
     private boolean mayGet(Payable payable, String account) {
         return payable.settled()
                 .filter(settled -> settled.plan().payer().equals(books.party()))
-                .map(settled -> books.accountOf(settled.plan().payee(), settled.plan().profile()).equals(account))
+                .map(settled -> books.accountOf(
+                                settled.plan().payee(), settled.plan().profile())
+                        .equals(account))
                 .orElseGet(() -> books.hasAccount(payable.due().otherThan(books.party()), account));
     }
 

@@ -1,33 +1,32 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.contract.Blob;
-import org.tallystick.model.Bytes;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.bank.PaymentFile;
 import org.tallystick.application.bank.PaymentFile.Credit;
 import org.tallystick.application.bank.PaymentFile.Debtor;
-import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
-import org.tallystick.model.Hash;
-import org.tallystick.application.bank.Iban;
-import java.time.Instant;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.application.Operation;
-import java.util.Optional;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
-import org.tallystick.application.bank.PaymentFile;
-import org.tallystick.examples.municipality.books.OwnBooks.Settled;
-import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
 import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
-import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.WriteRequest;
-
-import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * The payment file of an order. Its first download fixes its transfers and its day. A later one has the same id and the same
@@ -69,7 +68,11 @@ record TransferFiles(OwnBooks books) {
     TransferFile download(FetchTransferFile wish, WriteRequest request) {
         Settled asked = books.getSettlement(wish.settlement());
         Hash order = asked.row().order();
-        boolean isRunning = books.kit().orders().summary(order).filter(found -> !found.state().hasEnded()).isPresent();
+        boolean isRunning = books.kit()
+                .orders()
+                .summary(order)
+                .filter(found -> !found.state().hasEnded())
+                .isPresent();
         Operation.require(!isRunning, "OrderStillRuns");
         List<Settled> ordered = books.orderedBy(order.toHex());
         Operation.require(ordered.stream().anyMatch(one -> one.number() == asked.number()), "NothingToTransfer");
@@ -90,7 +93,8 @@ record TransferFiles(OwnBooks books) {
                 .map(this::creditOf)
                 .toList();
         LocalDate execution = PaymentFile.businessDayFrom(Town.day(handout.at()).plusDays(1));
-        PaymentFile file = new PaymentFile(BookReferences.ofFile(order), handout.at(), execution, debtorAt(handout.at()), credits);
+        PaymentFile file =
+                new PaymentFile(BookReferences.ofFile(order), handout.at(), execution, debtorAt(handout.at()), credits);
         return new TransferFile(file.id() + ".xml", Blob.of(Bytes.wrap(file.toXml(wish.version()))));
     }
 

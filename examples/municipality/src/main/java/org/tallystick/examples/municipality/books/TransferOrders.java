@@ -1,33 +1,33 @@
 package org.tallystick.examples.municipality.books;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
-import java.util.List;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.application.Operation;
-import java.util.Optional;
 import org.tallystick.application.Orders.OrderKind;
-import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
+import org.tallystick.contracts.agreement.InvoiceRecords.UndoPayment;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
-import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
-import org.tallystick.examples.municipality.books.OwnBooks.Settled;
-import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
-import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
-import org.tallystick.application.Orders.Step;
-import java.util.stream.Stream;
-import org.tallystick.contracts.agreement.TermsRecords.TermsState;
-import org.tallystick.contracts.agreement.InvoiceRecords.UndoPayment;
-import org.tallystick.application.WriteRequest;
 
 /** The orders that pay, net and undo, and what their approver reads. */
 final class TransferOrders {
@@ -59,7 +59,9 @@ final class TransferOrders {
     Draft pay(PreparePayments wish, WriteRequest request) {
         SettlementPlans plans = SettlementPlans.of(books, wish.until());
         List<Step> steps = plans.counterparties().stream()
-                .filter(payee -> wish.payees().isEmpty() ? !isSuspended(payee) : wish.payees().contains(payee))
+                .filter(payee -> wish.payees().isEmpty()
+                        ? !isSuspended(payee)
+                        : wish.payees().contains(payee))
                 .flatMap(payee -> plans.payment(payee).stream())
                 .limit(MAX_PAYEES)
                 .map(plan -> {
@@ -72,7 +74,10 @@ final class TransferOrders {
     }
 
     private boolean isSuspended(Party party) {
-        return books.kit().query(new PartyOf(party)).flatMap(PartyRow::suspended).isPresent();
+        return books.kit()
+                .query(new PartyOf(party))
+                .flatMap(PartyRow::suspended)
+                .isPresent();
     }
 
     Draft propose(PrepareNetting wish, WriteRequest request) {
@@ -95,14 +100,19 @@ final class TransferOrders {
 
     Draft undo(PrepareUndo wish, WriteRequest request) {
         Party own = books.party();
-        Payable payable = Payable.named(books, wish.reference().strip()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Payable payable =
+                Payable.named(books, wish.reference().strip()).orElseThrow(() -> Operation.refusal("NotFound"));
         Optional<SettlementRow> row = payable.settled().map(Settled::row);
-        Optional<SettlementRow> toRepeat = row.filter(found -> found.plan().payer().equals(own) && !found.plan().amount().isZero());
+        Optional<SettlementRow> toRepeat = row.filter(found ->
+                found.plan().payer().equals(own) && !found.plan().amount().isZero());
         Operation.require(toRepeat.isPresent() || !payable.paid(own).isZero(), "NothingToUndo");
         Operation.require(toRepeat.filter(found -> !found.received().isZero()).isEmpty(), "PayeeHasIt");
-        int profile = toRepeat.map(found -> books.directory().versionOf(found.plan().payee())).orElse(0);
+        int profile = toRepeat.map(
+                        found -> books.directory().versionOf(found.plan().payee()))
+                .orElse(0);
         int attempt = row.map(SettlementRow::attempt).orElse(0);
-        return request.prepare(undo, Step.of(new UndoPayment(own, payable.due().id(), payable.paid(own), attempt, profile)));
+        return request.prepare(
+                undo, Step.of(new UndoPayment(own, payable.due().id(), payable.paid(own), attempt, profile)));
     }
 
     private List<Note> describe(Content order) {
@@ -119,8 +129,10 @@ final class TransferOrders {
         for (UndoPayment call : order.calls(UndoPayment.class)) {
             Optional<Payable> payable = books.due(call.invoice()).map(due -> Payable.of(books, due));
             Optional<Settled> settled = payable.flatMap(Payable::settled);
-            String reference = settled.map(found -> books.references().ofSettlement(found.number())).orElse(BookReferences.of(call.invoice()));
-            notes.add(Note.warning("books.undo", "reference", reference, "cents", call.amount().units()));
+            String reference = settled.map(found -> books.references().ofSettlement(found.number()))
+                    .orElse(BookReferences.of(call.invoice()));
+            notes.add(Note.warning(
+                    "books.undo", "reference", reference, "cents", call.amount().units()));
             settled.filter(found -> found.plan().payer().equals(books.party()))
                     .ifPresent(found -> describeTransfer(found.plan(), call.profile(), notes));
         }
@@ -136,7 +148,16 @@ final class TransferOrders {
             return;
         }
         String iban = books.accountOf(plan.payee(), profile);
-        notes.add(Note.of("books.transfer", "payer", payer, "payee", payee, "cents", plan.amount().units(), "iban", iban));
+        notes.add(Note.of(
+                "books.transfer",
+                "payer",
+                payer,
+                "payee",
+                payee,
+                "cents",
+                plan.amount().units(),
+                "iban",
+                iban));
         Stream<Integer> onInvoices = plan.invoices().stream()
                 .flatMap(id -> books.kit().query(new InvoiceOf(id)).stream()
                         .map(row -> id.supplier().equals(plan.payee()) ? row.supplierProfile() : row.clientProfile()));

@@ -1,41 +1,41 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.util.concurrent.locks.LockSupport;
-import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
-import org.tallystick.contract.Blob;
-import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
-import org.tallystick.model.Bytes;
-import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
-import org.tallystick.application.Orders.Draft;
-import java.time.Duration;
-import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
-import java.util.HashSet;
-import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
 import java.io.IOException;
-import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.application.Operation;
-import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
+import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
+import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
-import java.util.Set;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementDetails;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
 import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalances;
-import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
 import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
-import java.nio.charset.StandardCharsets;
 import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
 import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
-import java.io.UncheckedIOException;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Bytes;
 
 /**
  * Does over HTTP what an organisation's screens for payments and for the financial system do. It holds no state, and each step can be
@@ -60,7 +60,8 @@ public record BooksDesk(MadeUpOrganisation organisation) {
         organisation.manager().call(new HurryLink());
         Patience.await("the financial system of " + organisation.id(), () -> {
             BookProgress progress = deliveries().progress();
-            boolean isDone = progress.handled() == progress.last() && bookkeeper().isIdle();
+            boolean isDone =
+                    progress.handled() == progress.last() && bookkeeper().isIdle();
             if (!isDone) {
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
@@ -75,7 +76,9 @@ public record BooksDesk(MadeUpOrganisation organisation) {
 
     /** Two budget holders propose to net all that is open with another organisation. False unless each has billed the other. */
     public boolean proposeNetting(MadeUpOrganisation other) {
-        return unless(List.of("NothingToNet", "NettingProposed"), new PrepareNetting(new Party(other.id()), Optional.empty()));
+        return unless(
+                List.of("NothingToNet", "NettingProposed"),
+                new PrepareNetting(new Party(other.id()), Optional.empty()));
     }
 
     /** Two budget holders sign each netting that waits for them. Returns how many. */
@@ -106,7 +109,8 @@ public record BooksDesk(MadeUpOrganisation organisation) {
         Set<String> covered = new HashSet<>();
         for (SettlementView view : at(SettlementStage.TO_FETCH, SettlementStage.SENT)) {
             if (covered.stream().noneMatch(text -> text.contains(view.reference() + "-"))) {
-                TransferFile file = organisation.manager().call(new FetchTransferFile(view.number(), PainVersion.V09, true));
+                TransferFile file =
+                        organisation.manager().call(new FetchTransferFile(view.number(), PainVersion.V09, true));
                 files.put(file.name(), bytesOf(file));
                 covered.add(new String(files.get(file.name()), StandardCharsets.UTF_8));
             }
@@ -134,7 +138,9 @@ public record BooksDesk(MadeUpOrganisation organisation) {
             SettlementDetails details = organisation.manager().call(new ShowSettlement(view.number()));
             long unnoted = details.otherWord().orElse(0L) - details.ownWord();
             if (unnoted > 0) {
-                bookkeeper().notePayment(view.reference(), unnoted, organisation.region().today());
+                bookkeeper()
+                        .notePayment(
+                                view.reference(), unnoted, organisation.region().today());
             }
         }
         awaitDelivered();
@@ -150,7 +156,9 @@ public record BooksDesk(MadeUpOrganisation organisation) {
     }
 
     private List<SettlementView> at(SettlementStage... stages) {
-        return balances().settlements().stream().filter(view -> List.of(stages).contains(view.stage())).toList();
+        return balances().settlements().stream()
+                .filter(view -> List.of(stages).contains(view.stage()))
+                .toList();
     }
 
     private boolean unless(List<String> harmless, Operation.Write<Draft> operation) {

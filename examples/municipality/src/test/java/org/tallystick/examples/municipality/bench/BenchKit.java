@@ -4,12 +4,15 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
+import org.tallystick.api.ProofResult;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Lists;
@@ -19,11 +22,15 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.access.AccessContract.RequireRole;
 import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.proof.Proof;
 import org.tallystick.testkit.ContractBench;
 
 /** The kit of one organisation's node on a bench. */
@@ -90,7 +97,25 @@ public final class BenchKit implements Kit {
         LedgerState state = only(LedgerState.class, Map.of("codec", given -> BenchLedger.codecOf((Class<?>) given[0])));
         return only(
                 Ledger.class,
-                Map.of("chainId", none -> ContractBench.CHAIN, "state", none -> state, "head", none -> head()));
+                Map.of(
+                        "chainId",
+                        none -> ContractBench.CHAIN,
+                        "state",
+                        none -> state,
+                        "head",
+                        none -> head(),
+                        "prove",
+                        none -> emptyProof()));
+    }
+
+    /** A bench has no blocks, so this proves nothing. */
+    private static CompletableFuture<ProofResult> emptyProof() {
+        Hash none = Hash.ZERO;
+        PublicKey proposer = PrivateKey.fromSeed(none.toArray()).publicKey();
+        BlockHeader header =
+                new BlockHeader(none, 1, none, 0, proposer, 0, none, none, none, none, none, none, Bytes.EMPTY);
+        Proof proof = new Proof(List.of(), header, Bytes.EMPTY, Optional.empty(), List.of());
+        return CompletableFuture.completedFuture(new ProofResult.Made(proof));
     }
 
     private BlockRef head() {

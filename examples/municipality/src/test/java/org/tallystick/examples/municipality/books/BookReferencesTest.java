@@ -1,0 +1,48 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
+import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class BookReferencesTest {
+    private static final Party DELFT = new Party("delft");
+
+    private final BookReferences references = new BookReferences(Sha256.hash(Bytes.utf8("ledger")), DELFT);
+
+    @Test
+    void aKeyDiffersForAnotherLedgerOrganisationOrContent() {
+        assertThat(List.of(
+                        references.keyOf(1, "a"),
+                        references.keyOf(1, "b"),
+                        new BookReferences(Hash.ZERO, DELFT).keyOf(1, "a"),
+                        new BookReferences(references.chainId(), new Party("gouda")).keyOf(1, "a")))
+                .doesNotHaveDuplicates();
+        assertThat(references.keyOf(9, "a")).isLessThan(references.keyOf(10, "b"));
+    }
+
+    @Test
+    void aReferenceIsReadBack() {
+        InvoiceId outside = new InvoiceId(Party.outside("delft", 17), 2027, 12);
+        assertThat(references.invoice(BookReferences.of(outside))).contains(outside);
+        assertThat(references.invoice("2027-00012")).contains(new InvoiceId(DELFT, 2027, 12));
+        assertThat(references.invoice("a/b/c:2027-00012")).isEmpty();
+        String text = "EREF/" + references.ofTransfer(12, 3).toLowerCase(Locale.ROOT) + "/x";
+        assertThat(references.transfersIn(text)).containsExactly(new TransferNumber(12, 3));
+        assertThat(new BookReferences(Hash.ZERO, DELFT).transfersIn(text)).isEmpty();
+    }
+
+    @Test
+    void aDateOrALongerNumberIsNoInvoice() {
+        assertThat(BookReferences.numbersIn("2027-03-05 12027-00001 nr.2027-00002"))
+                .containsExactly(new PrintedNumber(2027, 2));
+    }
+}

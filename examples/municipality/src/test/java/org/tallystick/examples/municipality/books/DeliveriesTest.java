@@ -1,0 +1,118 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.books.DeliveryOperations.AsideEntry;
+import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
+import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
+import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
+import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
+import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import org.tallystick.examples.municipality.demo.MadeUpFinance;
+
+/** The town's tasks on a bench, with the made-up financial system behind a socket. */
+class DeliveriesTest extends BooksOnBench {
+    private MadeUpFinance finance;
+    private MadeUpBookkeeper books;
+    private InvoiceId bought;
+
+    @BeforeEach
+    void connect() throws IOException {
+        finance = new MadeUpFinance(0);
+        books = finance.of("waterdam");
+        found(Map.of("books.url", finance.addressOf("waterdam").toString()));
+        bought = purchase(10);
+        sale(4);
+    }
+
+    @AfterEach
+    void close() {
+        finance.close();
+    }
+
+    private DeliveryStatus status() {
+        return town.call(town.manager(), new ShowDeliveries(Optional.empty()));
+    }
+
+    private boolean isBooked() {
+        return region.query(new DuesOf(bought)).orElseThrow().clientWord().booked();
+    }
+
+    @Test
+    void aDayAwayShowsInHealthAndOnTheScreenAndLosesNothing() {
+        books.become(Mood.AWAY);
+        for (int turn = 0; turn < 3; turn++) {
+            region.advance(Duration.ofHours(8));
+            town.runTasks();
+        }
+        assertThat(town.health()).hasSize(2).first().asString().contains("entry 1 of 2", "503");
+        assertThat(status().delivering().orElseThrow().kind()).isEqualTo(LinkFault.Kind.ERROR_STATUS);
+        assertThat(status().next().orElseThrow().reference()).isEqualTo("rivierstad:2027-00001");
+
+        books.become(Mood.WELL);
+        town.call(town.manager(), new HurryLink());
+        town.runTasks();
+        assertThat(town.health()).isEmpty();
+        assertThat(books.bookings())
+                .map(booking -> booking.text("kind"))
+                .containsExactly("PURCHASE_INVOICE", "SALES_INVOICE");
+        assertThat(books.unanswered()).isEmpty();
+        assertThat(isBooked()).isTrue();
+    }
+
+    @Test
+    void aSuccessorWithNothingButTheLedgerGoesOnWithoutASecondCopy() {
+        books.become(Mood.LOSES_ANSWERS);
+        town.runTasks();
+        books.become(Mood.WELL);
+        FinanceLink link =
+                new HttpLink(finance.addressOf("waterdam"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        new Deliveries(booksOf(town), Optional.of(link)).deliver(town.clerk());
+        assertThat(status().progress()).isEqualTo(new BookProgress(2, 2, 0));
+        assertThat(books.bookings()).hasSize(2);
+        assertThat(books.receivedTwice()).isZero();
+    }
+
+    @Test
+    void aRefusedEntryIsOfferedAgainOrBookedByHand() {
+        books.setClosed(2027, true);
+        town.runTasks();
+        assertThat(town.health()).singleElement().asString().contains("set aside: 2");
+        assertThat(status().aside()).map(AsideEntry::reason).containsOnly("Het boekjaar is afgesloten");
+        assertThat(town.call(town.manager(), new OfferEntries(List.of(1L, 2L)))).isEqualTo(2);
+
+        books.setClosed(2027, false);
+        town.call(town.manager(), new BookedByHand(1));
+        assertThat(isBooked()).isTrue();
+        assertThat(town.call(town.manager(), new OfferEntries(List.of(2L)))).isZero();
+        town.runTasks();
+        assertThat(town.health()).isEmpty();
+        assertThat(books.bookings()).hasSize(1);
+    }
+
+    @Test
+    void aPersonSetsOnlyTheOldestWaitingEntryAside() {
+        town.refuses("EntryNotInTurn", town.manager(), new SetEntryAside(2));
+        town.refuses("EntryNotInTurn", town.manager(), new OfferEntries(List.of(1L)));
+        town.refuses("NotAllowed", town.teamLead(), new SetEntryAside(1));
+        town.call(town.manager(), new SetEntryAside(1));
+        town.runTasks();
+        assertThat(status().progress()).isEqualTo(new BookProgress(2, 2, 1));
+        assertThat(books.bookings()).map(booking -> booking.text("number")).containsExactly("2");
+        neighbour.refuses("NoFinancialSystem", neighbour.manager(), new OfferEntries(List.of(1L)));
+    }
+}

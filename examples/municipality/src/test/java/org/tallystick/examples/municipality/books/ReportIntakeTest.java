@@ -1,0 +1,88 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.books.FinanceLink.Answer;
+import org.tallystick.examples.municipality.books.FinanceReport.Booked;
+import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.FinanceReport.Paid;
+import org.tallystick.examples.municipality.books.FinanceReport.Refused;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+
+class ReportIntakeTest extends BooksOnBench {
+    private static final String BOUGHT = "rivierstad:2027-00001";
+
+    private InvoiceId bought;
+
+    @BeforeEach
+    void buy() {
+        found(Map.of());
+        bought = purchase(10);
+    }
+
+    private List<String> take(FinanceReport... reports) {
+        return ReportIntake.take(booksOf(town), List.of(reports), town.clerk()).stream()
+                .map(Answer::result)
+                .map(Enum::name)
+                .toList();
+    }
+
+    @Test
+    void aBookingIsThatSidesOwnWord() {
+        assertThat(take(new Booked("a", BOUGHT), new Booked("b", BOUGHT), new Booked("c", "2027-00001")))
+                .containsExactly("NOTED", "DUPLICATE", "UNKNOWN_NUMBER");
+        InvoiceDues dues = region.query(new DuesOf(bought)).orElseThrow();
+        assertThat(dues.clientWord().booked()).isTrue();
+        assertThat(dues.supplierWord().booked()).isFalse();
+    }
+
+    @Test
+    void aReportThatIsReadAgainAfterACrashCountsOnce() {
+        Paid part = new Paid("a", BOUGHT, -HOUR, DAY, "");
+        assertThat(take(part, part)).containsExactly("PART_PAYMENT", "DUPLICATE");
+        assertThat(take(
+                        part,
+                        new Paid("a", BOUGHT, -2 * HOUR, DAY, ""),
+                        new Paid("b", BOUGHT, Long.MIN_VALUE, DAY, "")))
+                .containsExactly("DUPLICATE", "ID_REUSED", "WRONG_AMOUNT");
+        assertThat(paidBy(town, bought)).isEqualTo(HOUR);
+        assertThat(booksOf(town).progress().last())
+                .as("it gets no entry for its own report")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aPaymentThatTheBankAndTheSystemBothTellOfCountsOnce() {
+        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        String bankReference = bank.transferToTown(ibanOf(neighbour), -HOUR, "2027-00001", DAY);
+        upload(town, bank.statement(Style.USUAL));
+        assertThat(take(new Paid("a", BOUGHT, -HOUR, DAY, bankReference))).containsExactly("DUPLICATE");
+    }
+
+    @Test
+    void aPaymentThatWasNotedByMistakeIsUndoneByOrder() {
+        town.refuses("NothingToUndo", town.budgetHolder(0), new PrepareUndo(BOUGHT));
+        take(new Paid("a", BOUGHT, -10 * HOUR, DAY, ""));
+        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.carryOut(new PrepareUndo(BOUGHT));
+        town.carryOut(payAll());
+        assertThat(take(new Paid("b", referenceOf(town), -10 * HOUR, DAY, ""))).containsExactly("NOTED");
+    }
+
+    @Test
+    void whatDoesNotFitWaitsForAPersonWithoutFreeText() {
+        take(new Garbled("r-7"), new Refused("b", BOUGHT), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
+        assertThat(sheet(town).discrepancies())
+                .map(open -> open.found().outcome() + " " + open.found().reference())
+                .containsExactlyInAnyOrder("UNREADABLE r-7", "REFUSED " + BOUGHT, "UNKNOWN_NUMBER ");
+    }
+}

@@ -1,0 +1,144 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import javax.xml.transform.stream.StreamSource;
+import javax.xml.validation.SchemaFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
+import org.tallystick.examples.municipality.demo.BooksDesk;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.invoices.BenchDeal;
+
+class TransferFilesTest extends BooksOnBench {
+    private static final FetchTransferFile AGAIN = new FetchTransferFile(1, PainVersion.V09, true);
+
+    private MadeUpBank bank;
+
+    @BeforeEach
+    void orderAPayment() {
+        found(Map.of());
+        bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        purchase(10);
+    }
+
+    private BenchOrganisation secondSupplier() {
+        BenchOrganisation third = BenchTerms.member(region, "duinoord");
+        BenchDeal deal = deal(town, third);
+        region.advance(Duration.ofDays(1));
+        deal.billed(deal.hours(1, 2));
+        return third;
+    }
+
+    @Test
+    void oneOrderMakesOneValidFile() throws Exception {
+        BenchOrganisation third = secondSupplier();
+        town.carryOut(payAll());
+        byte[] file = fetch(town, 2);
+        bank.submit(file);
+        assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
+        assertThat(bank.balanceOf(ibanOf(third))).isEqualTo(2 * HOUR);
+        assertThat(upload(town, bank.statement(new Style(2, MadeUpBank.Layout.BATCH_ONLY))))
+                .containsExactly(ReportOutcome.NOTED);
+        assertThat(sheet(town).settlements()).map(SettlementView::stage).containsOnly(SettlementStage.PAID);
+
+        Path schema = Path.of(System.getProperty("tallystick.vectors", "absent"), "iso20022/pain.001.001.09.xsd");
+        assumeTrue(Files.exists(schema));
+        SchemaFactory.newDefaultInstance()
+                .newSchema(schema.toFile())
+                .newValidator()
+                .validate(new StreamSource(new ByteArrayInputStream(file)));
+    }
+
+    @Test
+    void aSecondDownloadMustBeAskedForAndIsTheSameFileUntilItIsPaid() {
+        town.carryOut(payAll());
+        byte[] file = fetch(town, 1);
+        region.advance(Duration.ofDays(9));
+        town.refuses("FileFetchedBefore", town.budgetHolder(0), fetching(1));
+        assertThat(BooksDesk.bytesOf(town.call(town.manager(), AGAIN))).isEqualTo(file);
+        upload(town, MadeUpBank.answer(file));
+        town.refuses("FileOutdated", town.manager(), AGAIN);
+    }
+
+    @Test
+    void aTransferWhoseAccountHasChangedIsLeftOutUntilItIsOrderedAgain() {
+        BenchOrganisation third = secondSupplier();
+        town.carryOut(payAll());
+        String oldAccount = ibanOf(third);
+        changeAccount(third);
+        assertThat(stage(town)).isEqualTo(SettlementStage.HELD);
+        town.refuses("FileOutdated", town.manager(), fetching(2));
+        bank.submit(fetch(town, 1));
+
+        town.carryOut(new PrepareUndo(referenceOf(town)));
+        bank.submit(fetch(town, 2));
+        assertThat(bank.balanceOf(oldAccount)).isZero();
+        assertThat(bank.balanceOf(NEW_IBAN)).isEqualTo(2 * HOUR);
+        assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
+    }
+
+    @Test
+    void aTransferThatCameBackIsSentAgainOnlyByOrder() {
+        town.carryOut(payAll());
+        bank.close(ibanOf(neighbour));
+        bank.submit(fetch(town, 1));
+        byte[] statement = bank.statement(Style.USUAL);
+        assertThat(upload(town, statement)).containsExactly(ReportOutcome.NOTED, ReportOutcome.RETURNED);
+        assertThat(stage(town)).isEqualTo(SettlementStage.PAID);
+
+        Draft undo = town.call(town.budgetHolder(0), new PrepareUndo(referenceOf(town)));
+        assertThat(town.notes(undo).get(0).isWarning()).isTrue();
+        town.approve(undo);
+        assertThat(upload(town, statement)).containsExactly(ReportOutcome.DUPLICATE, ReportOutcome.RETURNED);
+        assertThat(stage(town)).isEqualTo(SettlementStage.TO_FETCH);
+
+        bank.reopen(ibanOf(neighbour));
+        assertThat(bank.submit(fetch(town, 1))).isEmpty();
+        assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
+        assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
+    }
+
+    @Test
+    void theDebitOfAReplacedFileIsNamed() {
+        town.carryOut(payAll());
+        byte[] old = fetch(town, 1);
+        town.carryOut(new PrepareUndo(referenceOf(town)));
+        assertThat(upload(town, MadeUpBank.answer(old))).containsExactly(ReportOutcome.OLD_FILE);
+    }
+
+    @Test
+    void whatThePayeeHasReceivedIsNeitherFetchedNorOrderedAgain() {
+        town.carryOut(payAll());
+        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
+        assertThat(upload(neighbour, theirs.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
+        town.refuses("FileOutdated", town.manager(), fetching(1));
+        town.refuses("PayeeHasIt", town.budgetHolder(0), new PrepareUndo(referenceOf(town)));
+    }
+
+    @Test
+    void aFileThatWasAlteredShowsInTheStatement() {
+        town.carryOut(payAll());
+        String altered = new String(fetch(town, 1), StandardCharsets.UTF_8).replace(ibanOf(neighbour), NEW_IBAN);
+        upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
+        assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
+    }
+}

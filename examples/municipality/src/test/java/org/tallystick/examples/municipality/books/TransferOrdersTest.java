@@ -1,0 +1,138 @@
+package org.tallystick.examples.municipality.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
+import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
+import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+
+class TransferOrdersTest extends BooksOnBench {
+    @BeforeEach
+    void foundWithoutALink() {
+        found(Map.of());
+    }
+
+    @Test
+    void mutualDebtsAreNettedIntoOneTransfer() {
+        InvoiceId bought = purchase(10);
+        credit(bought, 1);
+        InvoiceId sold = sale(4);
+        neighbour.carryOut(netWith(town));
+        assertThat(stage(neighbour)).isEqualTo(SettlementStage.PROPOSED);
+        assertThat(stage(town)).isEqualTo(SettlementStage.TO_SIGN);
+        town.refuses("NettingProposed", town.budgetHolder(0), netWith(neighbour));
+        town.refuses("NothingToTransfer", town.manager(), fetching(1));
+        neighbour.refuses("NettingNotOpen", neighbour.budgetHolder(0), new SignNetting(1));
+
+        town.carryOut(new SignNetting(1));
+        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
+        neighbour.refuses("NothingToTransfer", neighbour.manager(), fetching(1));
+        assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 5 * HOUR, 0));
+
+        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        bank.submit(fetch(town, 1));
+        assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(5 * HOUR);
+        assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
+        assertThat(paidBy(town, sold)).isEqualTo(4 * HOUR);
+        assertThat(paidBy(neighbour, bought)).isZero();
+        assertThat(stage(neighbour)).isEqualTo(SettlementStage.AWAITED);
+    }
+
+    @Test
+    void aNettingIsOfAPeriodAndNeedsDebtsBothWays() {
+        purchase(10);
+        selling.billed(selling.hours(2, 4));
+        PrepareNetting january =
+                new PrepareNetting(neighbour.organisation().party(), Optional.of(YearMonth.of(2027, 1)));
+        town.refuses("NothingToNet", town.budgetHolder(0), january);
+        town.refuses("NotAllowed", town.manager(), netWith(neighbour));
+    }
+
+    @Test
+    void aBalanceOfZeroNeedsNoFile() {
+        InvoiceId bought = purchase(4);
+        sale(4);
+        town.carryOut(netWith(neighbour));
+        neighbour.carryOut(new SignNetting(1));
+        assertThat(List.of(stage(town), stage(neighbour))).containsOnly(SettlementStage.PAID);
+        assertThat(paidBy(town, bought)).isEqualTo(4 * HOUR);
+        town.refuses("NothingToTransfer", town.manager(), fetching(1));
+    }
+
+    @Test
+    void ofTwoOrdersForOneInvoiceTheSecondFails() {
+        purchase(10);
+        Draft first = town.call(town.budgetHolder(0), payAll());
+        assertThat(sheet(town).parties().get(0).isPrepared()).isTrue();
+        Draft second = town.call(town.budgetHolder(0), payAll());
+        town.approve(first);
+        assertThat(town.notes(second)).map(Note::key).contains("books.overtaken");
+        assertThat(town.tryToApprove(second)).containsExactly("PaidAlready");
+    }
+
+    @Test
+    void aCreditNoteInBetweenStopsAnOrderAndAProposal() {
+        InvoiceId bought = purchase(10);
+        sale(1);
+        neighbour.carryOut(netWith(town));
+        Draft order = town.call(town.budgetHolder(0), payAll());
+        credit(bought, 3);
+        assertThat(town.tryToApprove(order)).containsExactly("CreditLeftOut");
+        assertThat(stage(town)).isEqualTo(SettlementStage.OVERTAKEN);
+        town.call(town.budgetHolder(0), new DropNetting(1));
+        assertThat(stage(neighbour)).isEqualTo(SettlementStage.DECLINED);
+        assertThat(sheet(town).parties().get(0).payment()).contains(-7 * HOUR);
+    }
+
+    @Test
+    void aCreditNoteAfterThePaymentIsDeductedOrRefundedButNotBoth() {
+        InvoiceId bought = purchase(10);
+        town.carryOut(payAll());
+        credit(bought, 3);
+        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        purchase(5);
+        assertThat(sheet(town).parties().get(0).payment()).contains(-2 * HOUR);
+        neighbour.carryOut(payAll());
+        assertThat(sheet(neighbour).settlements().get(0).cents()).isEqualTo(-3 * HOUR);
+        assertThat(sheet(town).parties().get(0).payment()).contains(-5 * HOUR);
+    }
+
+    @Test
+    void theApproverSeesTheAccountAndIsWarnedOfAChange() {
+        purchase(10);
+        Draft before = town.call(town.budgetHolder(0), payAll());
+        assertThat(town.notes(before)).noneMatch(Note::isWarning);
+        changeAccount(neighbour);
+        assertThat(town.tryToApprove(before)).containsExactly("OutOfDate");
+
+        List<Note> notes = town.notes(town.call(town.budgetHolder(0), payAll()));
+        assertThat(notes.get(0).values()).containsEntry("iban", NEW_IBAN);
+        assertThat(notes).filteredOn(Note::isWarning).map(Note::key).containsExactly("books.accountChanged");
+    }
+
+    @Test
+    void othersSeeNothingOfASettlement() {
+        purchase(10);
+        town.carryOut(payAll());
+        BenchOrganisation third = region.organisation("duinoord");
+        third.refuses("NotFound", third.manager(), new ShowSettlement(1));
+        third.refuses("NotFound", third.budgetHolder(0), new PrepareUndo(referenceOf(town)));
+        assertThat(town.call(town.manager(), new ShowSettlement(1)).account()).isEqualTo(ibanOf(neighbour));
+    }
+}
