@@ -45,6 +45,9 @@ final class TownMandate {
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             addAgreements(mandate);
         }
+        if (subjects.contains(TownSubject.CARE)) {
+            mandate.office(CarePart.OFFICE);
+        }
         return mandate.calls();
     }
 

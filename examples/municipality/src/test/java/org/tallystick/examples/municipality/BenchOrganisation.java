@@ -22,6 +22,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.examples.municipality.bench.BenchKit;
 import org.tallystick.examples.municipality.bench.BenchLedger;
 import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.model.AccountId;
 
 /** One organisation of a {@link BenchRegion}, with its service, its dossiers and all parts for agreements and care. For one thread. */
@@ -37,7 +38,7 @@ public final class BenchOrganisation {
         Mandate mandate = new Mandate(id, kit.service(), ledger.bench().holders(id))
                 .keepFor(TownMandate.RETENTION_DAYS)
                 .callOffWithin(TownMandate.CALL_OFF_HOURS);
-        ledger.decide(TownMandate.addAgreements(mandate).calls());
+        ledger.decide(TownMandate.addAgreements(mandate).office(CarePart.OFFICE).calls());
 
         Map<String, String> settings = new HashMap<>();
         new TownApplication().options().forEach(option -> settings.put(option.key(), option.preset()));
@@ -99,6 +100,11 @@ public final class BenchOrganisation {
     /** The second budget holder approves an order. Returns the reasons of the steps that have failed. */
     public List<String> tryToApprove(Draft order) {
         return service.approve(budgetHolder(1), order);
+    }
+
+    /** The same with another approver. */
+    public List<String> tryToApprove(AccountId approver, Draft order) {
+        return service.approve(approver, order);
     }
 
     /** The same for an order of which no step may fail. */

@@ -1,8 +1,32 @@
 package org.tallystick.examples.municipality.care;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
+import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
+import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
+import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
+import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareOperations.CareChoices;
+import org.tallystick.examples.municipality.care.CareOperations.CaseView;
+import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
+import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
+import org.tallystick.examples.municipality.care.CareOperations.MyCare;
+import org.tallystick.examples.municipality.care.CareOperations.MyCareCases;
+import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.ShowCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
+import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
+import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
+import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
+import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareConsent;
 
 /** The care log. */
 public final class CarePart {
@@ -13,13 +37,89 @@ public final class CarePart {
     public static final String CARER = "carer";
 
     /** The role that gives extra hours. */
-    public static final String MIDWIFE = "midwife";
+    public static final String MIDWIFE = Agreement.MIDWIFE;
 
     /** The roles of staff that it adds to those of {@link Organisation}. */
     public static final List<String> STAFF_ROLES = List.of(OFFICE, CARER, MIDWIFE);
 
+    private static final Access OFFICES = Access.confirmedStaff(OFFICE);
+    private static final Access ALL_STAFF = Access.confirmedStaff(OFFICE, CARER, MIDWIFE);
+    private static final int MAX_FOUND = 50;
+    private static final int MOTHERS_CALLS_A_MINUTE = 60;
+
+    /** Keys that fit no case, of all callers together. A right key does not count, so guessing locks no mother out. */
+    private static final int WRONG_KEYS_A_MINUTE = 120;
+
+    private static final Duration FILING_AWAY = Duration.ofHours(6);
+
     private CarePart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    public static void install(Organisation organisation, Definition application) {
+        Kit kit = organisation.kit();
+        CareCases cases = new CareCases(kit);
+        CareParties parties = new CareParties(kit);
+        BilledCare billed = new BilledCare(kit);
+        CareViews views = new CareViews(kit, cases, parties, billed);
+        application.keep(CareCase.KIND);
+        application.keep(Handover.KIND);
+        application.keep(CareBill.KIND);
+        application.oversight(OFFICE);
+        installStaff(application, new CareSteps(kit, cases, parties, billed, new Handovers(kit)), views);
+        installMothers(application, new MotherDesk(kit, cases, parties), views);
+
+        CaseErasures erasures = new CaseErasures(kit, cases, billed);
+        application.order(erasures.kind());
+        application.write(EraseCareCase.class, OFFICES, erasures::prepare);
+
+        CareBilling billing = new CareBilling(kit, cases, parties, billed);
+        application.read(CareToBill.class, Organisation.STAFF, (asked, request) -> billing.proposals());
+        application.write(PrepareCareBill.class, Organisation.STAFF, billing::prepare);
+        application.read(ReceivedCare.class, Organisation.APPROVERS, (asked, request) -> billing.received());
+        application.every(FILING_AWAY, billing::fileAway);
+    }
+
+    private static void installStaff(Definition application, CareSteps steps, CareViews views) {
+        CareCases cases = steps.cases();
+        BiFunction<KeptCase, Request, CaseView> view = (kept, request) ->
+                steps.actorOf(request, kept.now()).isOffice() ? views.forOffice(kept) : views.forTeam(kept);
+        application.read(
+                CareChoices.class, OFFICES, (asked, request) -> steps.parties().options());
+        application.write(OpenCareCase.class, OFFICES, (open, request) -> views.forOffice(steps.open(open, request)));
+        application.write(
+                TakeOverCare.class, OFFICES, (take, request) -> views.forOffice(steps.takeOver(take, request)));
+        application.write(
+                ChangeCare.class, ALL_STAFF, (change, request) -> view.apply(steps.change(change, request), request));
+        application.read(ShowCareCase.class, ALL_STAFF, (show, request) -> view.apply(cases.get(show.id()), request));
+        application.read(
+                ListCareCases.class,
+                OFFICES,
+                (list, request) -> cases.search(list.search(), MAX_FOUND).stream()
+                        .map(views::forOffice)
+                        .toList());
+        application.read(
+                MyCareCases.class,
+                Access.confirmedStaff(CARER, MIDWIFE),
+                (asked, request) -> cases
+                        .with(
+                                CareCase.OPEN_BY_PERSON,
+                                request.staff().orElseThrow().person())
+                        .stream()
+                        .map(views::forTeam)
+                        .toList());
+    }
+
+    private static void installMothers(Definition application, MotherDesk desk, CareViews views) {
+        Access known = Access.of(desk::isKnown);
+        application.keepRoomFor(known);
+        Access mothers = known.or(Access.anyone(WRONG_KEYS_A_MINUTE)).eachAtMost(MOTHERS_CALLS_A_MINUTE);
+        application.read(MyCare.class, mothers, (asked, request) -> views.forMother(desk.ofPhone(request)));
+        application.write(
+                UseCareLetter.class, mothers, (use, request) -> views.forMother(desk.useLetter(use, request)));
+        application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
+        application.write(
+                WithdrawCareConsent.class, mothers, (wish, request) -> views.forMother(desk.withdraw(request)));
+        application.write(
+                WishCareMove.class, mothers, (wish, request) -> views.forMother(desk.wishMove(wish, request)));
+    }
 }

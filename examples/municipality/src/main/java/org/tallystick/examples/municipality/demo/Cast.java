@@ -36,7 +36,7 @@ public record Cast(List<CastMember> members) {
             NEIGHBOUR.withAgreements("Lotte Verbeek", "Luuk Sanders", "Mehmet Kaya", "Tess Brouwer");
     private static final CastMember CARE_ORGANISATION = FOUNDATION
             .withAgreements("Wilma Postma", "Wouter Smits", "Mila Jacobs", "Tirza Meijer")
-            .withCare("Pien Zwart", "Karin Bos", "Khadija Idrissi", "Vera Mulder");
+            .withCare("Pien Zwart", "Karin Bos", "Khadija Idrissi", "Vera Mulder", "Petra Hendriks");
     private static final CastMember CARE_INSURER = CastMember.plain(
                     INSURER, "Zorgverzekeraar Eendracht", MadeUpTown.NEIGHBOUR)
             .withAgreements("Eva Scholten", "Erik Timmer", "Maud Peeters", "Thijs Kramer")
@@ -82,9 +82,9 @@ public record Cast(List<CastMember> members) {
                     .with(AGREEMENTS, Organisation.TEAM_LEAD, List.of(names[3]));
         }
 
-        /** The same with the care log, and with the names of its office, two carers and a midwife. */
+        /** The same with the care log, and with the names of a planner, two carers, a midwife and a second planner. */
         public CastMember withCare(String... names) {
-            return with(CARE, CarePart.OFFICE, List.of(names[0]))
+            return with(CARE, CarePart.OFFICE, List.of(names[0], names[4]))
                     .with(CARE, CarePart.CARER, List.of(names[1], names[2]))
                     .with(CARE, CarePart.MIDWIFE, List.of(names[3]));
         }

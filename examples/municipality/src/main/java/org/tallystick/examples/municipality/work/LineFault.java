@@ -20,7 +20,15 @@ public enum LineFault {
     /** A day lies outside the period or the agreement, or had not come when the statement was prepared. */
     DAY_OUTSIDE,
     /** The worker has more hours than the day or the period. */
-    IMPOSSIBLE_TIME;
+    IMPOSSIBLE_TIME,
+    /** A case has more hours than its mother has signed, or than silence has accepted after a notice. */
+    CARE_NOT_ACCEPTED,
+    /** A case has more hours than its indication, or an indication that cannot be. */
+    CARE_ABOVE_INDICATION,
+    /** No midwife has signed the extra hours of a case. */
+    CARE_WITHOUT_MIDWIFE,
+    /** Hours of a birth have been billed before, by this or another organisation. */
+    CARE_TWICE;
 
     /** The refusal of an operation for this fault. */
     public OperationRejectedException refusal() {

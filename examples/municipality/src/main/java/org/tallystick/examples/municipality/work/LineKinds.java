@@ -11,6 +11,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.care.CareLines;
 
 /** The lines of statements of any kind, for one request or one round of a task. For one thread. */
 final class LineKinds {
@@ -19,7 +20,7 @@ final class LineKinds {
 
     /** The first kind that covers a statement has its lines. Timesheets cover all, so they come last. */
     LineKinds(Organisation organisation, WorkRows rows) {
-        this.kinds = List.of(new TimesheetLines(organisation, rows));
+        this.kinds = List.of(new CareLines(organisation), new TimesheetLines(organisation, rows));
     }
 
     /** A supplier's node that has not answered is not asked again. */

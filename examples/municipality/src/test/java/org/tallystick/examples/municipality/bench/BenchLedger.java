@@ -47,7 +47,7 @@ public final class BenchLedger implements BenchTables.Origin {
                     new TownApplication().contracts().stream(), Stream.of(new MembersContract()))
             .toList();
     private static final List<ContractCodec> CODECS = Stream.<Contract<?>>concat(
-                    OWN.stream(), Stream.of(new ApprovalsContract(), new AttachmentsContract()))
+                    OWN.stream(), Stream.of(new AccessContract(), new ApprovalsContract(), new AttachmentsContract()))
             .map(contract -> contract.asRecords().orElseThrow().codec())
             .toList();
     private static final Map<String, SchemaDecoder> SCHEMAS = CODECS.stream()

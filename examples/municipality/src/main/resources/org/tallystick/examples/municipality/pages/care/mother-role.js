@@ -1,4 +1,46 @@
+// A mother's phone.
 /** @import { Screen } from '../kit/router.js' */
+import { explain } from '../kit/kit.js';
+import { drawChoices } from './mother-choices.js';
+import { codeCard, consentCard, drawLog } from './mother-log.js';
+import { connectPhone, myCare, useLetter } from './mother-phone.js';
+import { t } from './texts.js';
+
+/** @type {unknown} why the code in the address did not work */
+let problem;
+
+export const narrow = true;
+
+/** @returns {string} */
+export function name() {
+  return t('mother.name');
+}
+
+/**
+ * @param {string} [code] from the QR code of her letter
+ * @returns {Promise<void>}
+ */
+export async function start(code) {
+  await connectPhone();
+  problem = code && (await useLetter(code).catch((error) => error));
+}
+
+/**
+ * First the letter, and then her consent.
+ * @returns {Promise<Screen | undefined>}
+ */
+export async function gate() {
+  const view = await myCare();
+  const failure = problem;
+  problem = undefined;
+  if (!view || failure) {
+    return { title: t('code.title'), draw: () => [failure ? explain(failure) : null, codeCard()] };
+  }
+  return view.care.hasConsent ? undefined : { title: t('consent.title'), draw: () => consentCard(view) };
+}
 
 /** @type {Record<string, Screen>} */
-export const screens = {};
+export const screens = {
+  '': { tab: t('log.title'), title: t('log.title'), draw: drawLog },
+  choices: { tab: t('choices.title'), title: t('choices.title'), draw: drawChoices },
+};

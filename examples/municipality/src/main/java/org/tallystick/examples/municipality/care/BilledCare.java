@@ -1,0 +1,57 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
+import org.tallystick.contracts.agreement.CareRecords.CaseBilling;
+import org.tallystick.contracts.agreement.CareRecords.CaseOf;
+import org.tallystick.contracts.agreement.CareRecords.CaseStanding;
+import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.examples.municipality.care.CareBill.CareLine;
+import org.tallystick.examples.municipality.care.CareOperations.Billing;
+import org.tallystick.model.Hash;
+
+/** What statements have billed of a case, by the ledger and this node's own copies of their lines. At both parties' nodes. */
+record BilledCare(Kit kit) {
+    /** The supplier keeps the lines where the statement says, and the insurer under an id that the supplier cannot choose. */
+    Hash ownId(WorkRow work) {
+        return work.host().equals(kit.organisation())
+                ? work.entry().dossier()
+                : CareHashes.of("care copy " + work.entry().id().toHex());
+    }
+
+    Optional<CareBill> ownCopy(WorkRow work) {
+        return kit.dossiers().find(ownId(work), CareBill.class).map(Version::value);
+    }
+
+    WorkRow work(Hash id) {
+        return kit.query(new WorkOf(id)).orElseThrow();
+    }
+
+    CaseStanding standingOf(CareCase care) {
+        return kit.query(new CaseOf(new CareKey(kit.organisation(), care.ids().onLedger())));
+    }
+
+    Billing of(CareCase care) {
+        List<CaseBilling> standing = standingOf(care).standing();
+        List<CaseBilling> accepted = standing.stream()
+                .filter(billing -> !work(billing.work()).state().isOpen())
+                .toList();
+        int quarters = linesOf(care.ids().onLedger(), accepted).stream()
+                .mapToInt(CareLine::billed)
+                .sum();
+        return new Billing(accepted.size(), quarters, accepted.size() < standing.size());
+    }
+
+    /** The lines of a case in some statements, in order, as far as this node has them. */
+    List<CareLine> linesOf(Hash careCase, List<CaseBilling> billings) {
+        return billings.stream()
+                .flatMap(billing -> ownCopy(work(billing.work())).stream())
+                .flatMap(bill -> bill.lines().stream())
+                .filter(line -> line.careCase().equals(careCase))
+                .toList();
+    }
+}

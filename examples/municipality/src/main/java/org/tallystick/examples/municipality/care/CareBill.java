@@ -1,0 +1,113 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.List;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.care.Indication.EarlierCare;
+import org.tallystick.model.Hash;
+
+/**
+ * The lines of a statement of care, which the care organisation shares with the insurer. They have what the insurer's node needs
+ * for {@code CareAudit}: no name, no day, no visit and no reason. Lengths are in quarters of an hour.
+ */
+public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
+    static final Index<CareBill> BY_INSURED = Index.of(
+            CareBill.class,
+            "insured",
+            bill -> bill.lines().stream()
+                    .map(line -> line.signed().insured())
+                    .distinct()
+                    .toList());
+    static final Kind<CareBill> KIND = Kind.of(CareBill.class).shared().with(BY_INSURED);
+
+    private static final int HUNDREDTHS_A_QUARTER = 25;
+
+    /** Quarters of which the ledger has a hash under this salt. */
+    public record SaltedQuarters(Hash salt, int quarters) {}
+
+    /**
+     * One case.
+     *
+     * @param signed what the mother's consent on the ledger commits to
+     * @param indicated before anything is taken off
+     * @param takenOff for days in hospital, and for what earlier organisations have used of the indication
+     * @param extras the words of midwives
+     * @param notices the reminders after which silence has accepted visits
+     * @param quarters all care of this case
+     * @param before what earlier statements have billed of it
+     */
+    public record CareLine(
+            Hash careCase,
+            LogSummary signed,
+            int indicated,
+            int takenOff,
+            List<SaltedQuarters> extras,
+            List<SaltedQuarters> notices,
+            int quarters,
+            int before) {
+        static CareLine of(CareCase care, int before) {
+            Indication indication = care.indication();
+            EarlierCare earlier = indication.earlier();
+            return new CareLine(
+                    care.ids().onLedger(),
+                    care.summary(),
+                    indication.assessment().quarters(),
+                    indication.takenOff() + earlier.quarters() - earlier.extra(),
+                    indication.extras().stream()
+                            .filter(extra -> extra.quarters() > 0)
+                            .map(extra -> new SaltedQuarters(extra.salt(), extra.quarters()))
+                            .toList(),
+                    care.log().unanswered().stream()
+                            .map(reminder -> new SaltedQuarters(reminder.salt(), reminder.quarters()))
+                            .toList(),
+                    care.log().counted(),
+                    before);
+        }
+
+        /** What this statement adds; less than nothing for some corrections. */
+        int billed() {
+            return quarters - before;
+        }
+
+        int extra() {
+            return extras.stream().mapToInt(SaltedQuarters::quarters).sum();
+        }
+    }
+
+    int quarters() {
+        return lines.stream().mapToInt(CareLine::billed).sum();
+    }
+
+    /** Care is billed at the first rate of its agreement. */
+    List<WorkItem> items() {
+        return List.of(WorkItem.rate(0, (long) quarters() * HUNDREDTHS_A_QUARTER));
+    }
+
+    List<Hash> cases() {
+        return lines.stream().map(CareLine::careCase).toList();
+    }
+
+    /** SHA-256 of all fields. */
+    Hash commitment() {
+        CanonicalWriter out = new CanonicalWriter(1_024).text("tallystick/care/bill");
+        out.hash(salt).text(supplier).i32(lines.size());
+        for (CareLine line : lines) {
+            out.hash(line.careCase()).hash(line.signed().commitment());
+            out.i32(line.indicated()).i32(line.takenOff()).i32(line.quarters()).i32(line.before());
+            for (List<SaltedQuarters> salted : List.of(line.extras(), line.notices())) {
+                out.i32(salted.size());
+                salted.forEach(each -> out.hash(each.salt()).i32(each.quarters()));
+            }
+        }
+        return Sha256.hash(out.toBytes());
+    }
+
+    /** Without the lines, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "a bill of " + lines.size() + " cases";
+    }
+}

@@ -1,0 +1,247 @@
+package org.tallystick.examples.municipality.care;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.agreement.CareRecords.CareConsent;
+import org.tallystick.contracts.agreement.CareRecords.CaseStanding;
+import org.tallystick.contracts.agreement.CareRecords.FileConsents;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import org.tallystick.contracts.agreement.WorkRecords.PrepareWork;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkList;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.care.CareBill.CareLine;
+import org.tallystick.examples.municipality.care.CareCase.Phase;
+import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareOperations.Billing;
+import org.tallystick.examples.municipality.care.CareOperations.CareParty;
+import org.tallystick.model.Hash;
+
+/**
+ * Puts closed cases into one statement. A case belongs to no period and to no agreement: it is billed in the period in which enough
+ * cases are ready, so the period tells little about the days of care. The staff who sign see only the total.
+ */
+public final class CareBilling {
+    /** So that the lines fit a dossier, unless the terms ask for more. */
+    private static final int CASES_AT_ONCE = 25;
+
+    private static final int BILLS_SHOWN = 24;
+
+    private final Kit kit;
+    private final CareCases cases;
+    private final CareParties parties;
+    private final BilledCare billed;
+
+    /** Asks what can be billed under each agreement for care of which this organisation is the supplier. */
+    public record CareToBill() implements Operation.Read<List<CareProposal>> {}
+
+    /**
+     * The next statement under an agreement.
+     *
+     * @param ready the cases that wait, corrected ones too
+     * @param entry empty while too few of them are new
+     */
+    public record CareProposal(Hash agreement, CareParty insurer, int ready, int minimum, Optional<WorkEntry> entry) {}
+
+    /** Relays the statement of a proposal, with the mothers' consents and the lines for the insurer. Answers with its id. */
+    public record PrepareCareBill(Signed<WorkList> signed) implements Operation.Write<Hash> {}
+
+    /** Asks for the lines of the last statements of care that this organisation has received. */
+    public record ReceivedCare() implements Operation.Read<List<ReceivedBill>> {}
+
+    /** A bill as the insurer's staff read it. */
+    public record ReceivedBill(CareParty supplier, Instant at, List<ReceivedLine> lines) {}
+
+    /** A case on it, in quarters of an hour. */
+    public record ReceivedLine(String insured, YearMonth due, int indicated, int extra, int quarters, int before) {}
+
+    private record ReadyCase(CareCase care, CareLine line, Optional<Hash> last) {}
+
+    private record DraftBill(WorkEntry entry, CareBill bill, List<Signed<CareConsent>> consents) {}
+
+    CareBilling(Kit kit, CareCases cases, CareParties parties, BilledCare billed) {
+        this.kit = kit;
+        this.cases = cases;
+        this.parties = parties;
+        this.billed = billed;
+    }
+
+    List<CareProposal> proposals() {
+        List<CareProposal> proposals = new ArrayList<>();
+        for (Hash id : parties.ownAgreements()) {
+            AgreementRow row = kit.query(new AgreementOf(id)).orElseThrow();
+            AgreementTerms terms = termsOf(id, row);
+            LocalDate today = cases.today();
+            if (!today.isBefore(row.firstDay())
+                    && !today.isAfter(terms.cutOff(row.lastDay().getYear()))) {
+                List<ReadyCase> ready = readyFor(row.client().name());
+                Optional<WorkEntry> entry = draft(id, row, ready).map(DraftBill::entry);
+                proposals.add(new CareProposal(
+                        id, parties.named(row.client().name()), ready.size(), terms.minCases(), entry));
+            }
+        }
+        return proposals;
+    }
+
+    Hash prepare(PrepareCareBill prepare, WriteRequest request) {
+        List<WorkEntry> entries = prepare.signed().statement().entries();
+        Operation.require(prepare.signed().signer().equals(request.caller()), "WrongSignature");
+        Operation.require(
+                entries.size() == 1
+                        && parties.ownAgreements().contains(entries.get(0).agreement()),
+                "NoCareAgreement");
+        WorkEntry entry = entries.get(0);
+        AgreementRow row = kit.query(new AgreementOf(entry.agreement())).orElseThrow();
+        DraftBill draft = draft(entry.agreement(), row, readyFor(row.client().name()))
+                .orElseThrow(() -> Operation.refusal("TooFewClosedCases"));
+        Operation.require(draft.entry().equals(entry), "Overtaken");
+        request.file(
+                Edit.create(entry.dossier(), draft.bill())
+                        .sharedWith(row.client().name()),
+                new FileConsents(draft.consents()),
+                new PrepareWork(prepare.signed()));
+        return entry.id();
+    }
+
+    private AgreementTerms termsOf(Hash id, AgreementRow row) {
+        return kit.query(new TermsOf(id, row.version())).orElseThrow().terms();
+    }
+
+    /** In the order of their random ids, which says nothing about their days. */
+    private List<ReadyCase> readyFor(String insurer) {
+        List<ReadyCase> ready = new ArrayList<>();
+        for (KeptCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
+            CareCase care = kept.now();
+            if (care.mother().insurer().equals(insurer) && care.keys().consent().isPresent()) {
+                Billing billing = billed.of(care);
+                CaseStanding standing = billed.standingOf(care);
+                CareLine line = CareLine.of(care, billing.quarters());
+                Hash log = line.signed().commitment();
+                boolean isNewLog = standing.standing().stream()
+                        .noneMatch(earlier -> earlier.log().equals(log));
+                if (!billing.isUnderWay() && line.billed() != 0 && isNewLog) {
+                    ready.add(new ReadyCase(care, line, standing.last()));
+                }
+            }
+        }
+        ready.sort(Comparator.comparing(each -> each.line().careCase()));
+        return ready;
+    }
+
+    /** What the contract allows: enough new cases with any others, or else exactly the cases of a statement that has failed. */
+    private List<ReadyCase> chosenOf(List<ReadyCase> ready, int minimum) {
+        List<ReadyCase> fresh =
+                ready.stream().filter(each -> each.last().isEmpty()).toList();
+        if (fresh.size() >= minimum) {
+            Set<ReadyCase> chosen = Stream.of(fresh.subList(0, minimum), ready)
+                    .flatMap(List::stream)
+                    .distinct()
+                    .limit(Math.max(minimum, CASES_AT_ONCE))
+                    .collect(Collectors.toSet());
+            return ready.stream().filter(chosen::contains).toList();
+        }
+        for (Hash last :
+                ready.stream().flatMap(each -> each.last().stream()).distinct().toList()) {
+            List<ReadyCase> same = ready.stream()
+                    .filter(each -> each.last().equals(Optional.of(last)))
+                    .toList();
+            boolean hasFailed = billed.standingOf(same.get(0).care()).standing().stream()
+                    .noneMatch(billing -> billing.work().equals(last));
+            if (hasFailed && same.size() == billed.work(last).entry().cases().size()) {
+                return same;
+            }
+        }
+        return List.of();
+    }
+
+    /** The same cases give the same draft, so nothing is filed before a person has signed it. */
+    private Optional<DraftBill> draft(Hash agreement, AgreementRow row, List<ReadyCase> ready) {
+        AgreementTerms terms = termsOf(agreement, row);
+        List<ReadyCase> chosen = chosenOf(ready, terms.minCases());
+        YearMonth period = terms.cycle().periodOf(Collections.min(List.of(cases.today(), row.lastDay())));
+        String ids = chosen.stream().map(each -> each.line().careCase().toHex()).collect(Collectors.joining());
+        String attempt = chosen.stream()
+                .map(each -> each.last().orElse(Hash.ZERO).toHex())
+                .collect(Collectors.joining());
+        List<CareLine> lines = chosen.stream().map(ReadyCase::line).toList();
+        CareBill bill = new CareBill(kit.secret("care bill " + ids + attempt), kit.organisation(), lines);
+        if (bill.quarters() <= 0) {
+            return Optional.empty();
+        }
+        WorkEntry entry = new WorkEntry(
+                agreement,
+                row.version(),
+                period,
+                subjectOf(chosen, bill),
+                bill.items(),
+                bill.commitment(),
+                CareHashes.of("care lines " + bill.commitment().toHex()),
+                Optional.empty(),
+                bill.cases());
+        List<Signed<CareConsent>> consents = chosen.stream()
+                .map(each -> each.care().keys().consent().orElseThrow())
+                .toList();
+        return Optional.of(new DraftBill(entry, bill, consents));
+    }
+
+    /** A statement takes the place of a disputed or outdated one of its cases, which then shows as corrected. */
+    private Hash subjectOf(List<ReadyCase> chosen, CareBill bill) {
+        return chosen.stream()
+                .flatMap(each -> each.last().stream())
+                .map(billed::work)
+                .filter(work -> work.state() == WorkState.DISPUTED || work.state() == WorkState.OUTDATED)
+                .map(work -> work.entry().subject())
+                .findFirst()
+                .orElse(bill.commitment());
+    }
+
+    /** Takes cases that need no more billing off the office's list. After a credit, the office closes them again. */
+    void fileAway(Clerk clerk) {
+        for (KeptCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
+            CareCase care = kept.now();
+            Billing billing = billed.of(care);
+            if (!billing.isUnderWay() && billing.quarters() == care.log().counted()) {
+                kept.save(care.in(Phase.DONE), clerk);
+            }
+        }
+    }
+
+    List<ReceivedBill> received() {
+        return kit.dossiers().newest(CareBill.class, 0, BILLS_SHOWN).versions().stream()
+                .filter(version -> !version.value().supplier().equals(kit.organisation()))
+                .map(version -> new ReceivedBill(
+                        parties.named(version.value().supplier()),
+                        version.at(),
+                        version.value().lines().stream().map(CareBilling::shown).toList()))
+                .toList();
+    }
+
+    private static ReceivedLine shown(CareLine line) {
+        LogSummary signed = line.signed();
+        return new ReceivedLine(
+                signed.insured(),
+                signed.due(),
+                line.indicated() - line.takenOff(),
+                line.extra(),
+                line.quarters(),
+                line.before());
+    }
+}

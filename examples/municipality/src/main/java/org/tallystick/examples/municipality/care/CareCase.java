@@ -1,0 +1,258 @@
+package org.tallystick.examples.municipality.care;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Secrets;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.care.Indication.Assessment;
+import org.tallystick.examples.municipality.care.Indication.ExtraHours;
+import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
+
+/**
+ * The dossier of one mother's care week at one organisation. Immutable; a method returns the changed case, or refuses the operation
+ * with a reason. Who may call which is decided by {@code CareSteps} and {@code MotherDesk}.
+ */
+public record CareCase(
+        CaseIds ids,
+        Mother mother,
+        CareTeam team,
+        MotherKeys keys,
+        Indication indication,
+        VisitLog log,
+        Course course) {
+    /** Twelve hours. */
+    static final int MAX_VISIT_QUARTERS = 48;
+
+    /** After this time only the office enters a visit. */
+    static final Duration CARERS_TERM = Duration.ofDays(7);
+
+    static final Index<CareCase> BY_KEY = Index.unique(
+            CareCase.class,
+            "key",
+            kept -> Stream.concat(Stream.of(kept.keys().code()), kept.keys().phone().stream())
+                    .toList());
+    static final Index<CareCase> BY_ARRIVAL = Index.unique(
+            CareCase.class, "arrival", kept -> kept.ids().arrival().stream().toList());
+    static final Index<CareCase> BY_INSURED =
+            Index.of(CareCase.class, "insured", kept -> List.of(kept.mother().insured()));
+    static final Index<CareCase> BY_PHASE =
+            Index.of(CareCase.class, "phase", kept -> List.of(kept.course().phase()));
+    static final Index<CareCase> OPEN_BY_PERSON = Index.of(
+            CareCase.class, "person", kept -> kept.isOpen() ? kept.team().persons() : List.of());
+    static final Kind<CareCase> KIND = Kind.of(CareCase.class)
+            .with(BY_KEY)
+            .with(BY_ARRIVAL)
+            .with(BY_INSURED)
+            .with(BY_PHASE)
+            .with(OPEN_BY_PERSON)
+            .searchedBy(kept -> List.of(kept.mother().name(), kept.mother().insured()));
+
+    /**
+     * Random values, none of which follows from the dossier's id.
+     *
+     * @param onLedger the id under which the case is billed
+     * @param salt of the summary, which the insurer gets
+     * @param secret of the visits, which it does not get
+     * @param arrival the handover with which the case began
+     */
+    public record CaseIds(Hash onLedger, Hash salt, Hash secret, Optional<Hash> arrival) {
+        static CaseIds random(Optional<Hash> arrival) {
+            return new CaseIds(Secrets.random(), Secrets.random(), Secrets.random(), arrival);
+        }
+    }
+
+    /** The pseudonyms of the staff who see the case on their phones. */
+    public record CareTeam(@MaxItems(6) List<Hash> carers, Optional<Hash> midwife) {
+        List<Hash> persons() {
+            return Stream.concat(carers.stream(), midwife.stream()).distinct().toList();
+        }
+    }
+
+    /** How far a case is. */
+    public enum Phase {
+        /** Visits can be entered. */
+        OPEN,
+        /** It can be billed. */
+        CLOSED,
+        /** All its hours have been billed. */
+        DONE,
+        /** What is not billed is settled outside the ledger. */
+        ON_PAPER
+    }
+
+    /**
+     * That another organisation has taken over.
+     *
+     * @param code with which that finds the handover
+     */
+    public record Departure(String to, String code, int quarters, Instant until) {}
+
+    /** The phase, and a handover. */
+    public record Course(Phase phase, Optional<Departure> departure) {}
+
+    static CareCase begin(CaseIds ids, Mother mother, CareTeam team, MotherKeys keys, Indication indication) {
+        Course course = new Course(Phase.OPEN, Optional.empty());
+        return new CareCase(ids, mother, team, keys, indication, VisitLog.EMPTY, course).withTeam(team);
+    }
+
+    boolean isOpen() {
+        return course.phase() == Phase.OPEN;
+    }
+
+    /** What can still be given. */
+    int left() {
+        return indication.allowed() - log.claimed();
+    }
+
+    LogSummary summary() {
+        return LogSummary.of(ids.salt(), ids.secret(), mother, log);
+    }
+
+    /** A carer is neither a midwife of the case, nor a person who has seen a code of the mother. */
+    CareCase withTeam(CareTeam next) {
+        List<Hash> carers = Stream.concat(
+                        next.carers().stream(), log.lines().stream().map(VisitLine::carer))
+                .toList();
+        Stream<Hash> midwives = Stream.concat(
+                next.midwife().stream(), indication.extras().stream().map(ExtraHours::midwife));
+        Operation.require(midwives.noneMatch(carers::contains), "MidwifeIsCarer");
+        Operation.require(carers.stream().noneMatch(keys::wasPrintedBy), "CarerPrintedLetter");
+        return new CareCase(ids, mother, next, keys, indication, log, course);
+    }
+
+    CareCase withKeys(MotherKeys next) {
+        return new CareCase(ids, mother, team, next, indication, log, course).withTeam(team);
+    }
+
+    /** If her signature no longer fits, she must give her consent again. */
+    CareCase withMother(Mother next) {
+        CareCase changed = new CareCase(ids, next, team, keys, indication, log, course);
+        return changed.summary().equals(summary()) ? changed : changed.withoutConsent();
+    }
+
+    CareCase withoutConsent() {
+        return withKeys(keys.withConsent(Optional.empty())).withLog(log.withoutTerms());
+    }
+
+    CareCase withLog(VisitLog next) {
+        return new CareCase(ids, mother, team, keys, indication, next, course);
+    }
+
+    CareCase assessed(Assessment assessment, LocalDate born, LocalDate today) {
+        Indication next = indication.assessed(assessment, born, mother.due(), today);
+        log.claims().forEach(line -> next.requireCareDay(Town.day(line.start())));
+        return withIndication(next);
+    }
+
+    CareCase withHospital(LocalDate day, boolean isInHospital, LocalDate today) {
+        Operation.require(!day.isAfter(today), "CareInFuture");
+        Operation.require(
+                log.claims().stream().noneMatch(line -> Town.day(line.start()).equals(day)), "CareOnThatDay");
+        return withIndication(indication.withHospital(day, isInHospital, log.claimed()));
+    }
+
+    CareCase withExtra(ExtraHours extra) {
+        return withIndication(indication.withExtra(extra)).withTeam(team);
+    }
+
+    private CareCase withIndication(Indication next) {
+        Operation.require(course.departure().isEmpty(), "HandedOver");
+        Operation.require(isOpen(), "CaseClosed");
+        Operation.require(next.allowed() >= log.claimed(), "BelowGivenHours");
+        return new CareCase(ids, mother, team, keys, next, log, course);
+    }
+
+    /** Adds a visit or a correction; the same line again changes nothing. A line of the office opens a closed case again. */
+    CareCase withLine(VisitLine line) {
+        Optional<VisitLine> known = log.find(line.id());
+        if (known.isPresent()) {
+            Operation.require(isSameVisit(known.get(), line), "VisitDiffers");
+            return this;
+        }
+        Operation.require(isOpen() || (line.byOffice() && course.phase() != Phase.ON_PAPER), "CaseClosed");
+        Operation.require(keys.consent().isPresent(), "NoCareConsent");
+        boolean isCorrection = !line.visit().equals(line.id());
+        Operation.require(isCorrection ? isOwnVisit(line) : team.carers().contains(line.carer()), "OtherCarer");
+        Operation.require(
+                line.quarters() >= (isCorrection ? 0 : 1) && line.quarters() <= MAX_VISIT_QUARTERS, "BadVisitLength");
+        if (line.quarters() > 0) {
+            requireFittingTime(line);
+        }
+        CareCase next = withLog(log.with(line)).in(Phase.OPEN);
+        Operation.require(course.departure().stream().allMatch(next::isWithin), "HandedOver");
+        Operation.require(next.left() >= 0, "AboveIndication", "hours", left() / 4, "minutes", left() % 4 * 15);
+        return next;
+    }
+
+    private static boolean isSameVisit(VisitLine one, VisitLine other) {
+        return one.visit().equals(other.visit())
+                && one.carer().equals(other.carer())
+                && one.start().equals(other.start())
+                && one.quarters() == other.quarters();
+    }
+
+    private boolean isOwnVisit(VisitLine correction) {
+        return log.find(correction.visit())
+                .filter(first ->
+                        first.visit().equals(first.id()) && first.carer().equals(correction.carer()))
+                .isPresent();
+    }
+
+    private void requireFittingTime(VisitLine line) {
+        LocalDate day = Town.day(line.start());
+        Operation.require(line.start().toEpochMilli() % VisitLog.QUARTER.toMillis() == 0, "NotQuarterHours");
+        indication.requireCareDay(day);
+        Operation.require(!indication.isInHospital(day), "InHospital");
+        Operation.require(!line.end().isAfter(line.enteredAt().plus(VisitLog.QUARTER)), "CareInFuture");
+        Operation.require(
+                line.byOffice() || !line.enteredAt().isAfter(line.end().plus(CARERS_TERM)), "VisitTooLate");
+        Operation.require(!line.start().isBefore(indication.earlier().until()), "BeforeHandover");
+    }
+
+    private boolean isWithin(Departure departure) {
+        return log.claimed() <= departure.quarters() && !log.end().isAfter(departure.until());
+    }
+
+    CareCase reminded(Hash salt, Instant now) {
+        Operation.require(isOpen(), "CaseClosed");
+        Operation.require(keys.consent().isPresent(), "NoCareConsent");
+        return withLog(log.reminded(salt, now));
+    }
+
+    /** Also brings back a case that was done, and whose statement has been credited. */
+    CareCase closed() {
+        Operation.require(course.phase() != Phase.ON_PAPER, "CaseClosed");
+        Operation.require(
+                log.open().isEmpty(), "OpenVisits", "count", log.open().size());
+        return in(Phase.CLOSED);
+    }
+
+    /** Closes the case, and fixes the hours that the next organisation subtracts. */
+    CareCase handedOver(String code) {
+        Operation.require(course.departure().isEmpty(), "HandedOver");
+        MoveWish wish = keys.move().orElseThrow(() -> Operation.refusal("NoMoveConsent"));
+        Optional<Departure> departure = Optional.of(new Departure(wish.to(), code, log.counted(), log.end()));
+        Phase phase = isOpen() ? closed().course().phase() : course.phase();
+        return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, departure));
+    }
+
+    CareCase in(Phase phase) {
+        return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, course.departure()));
+    }
+
+    /** Without personal data, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "a case of care";
+    }
+}

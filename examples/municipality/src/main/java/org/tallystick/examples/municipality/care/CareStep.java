@@ -1,0 +1,62 @@
+package org.tallystick.examples.municipality.care;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.agreement.CareRecords.MidwifeWord;
+import org.tallystick.examples.municipality.care.CareCase.CareTeam;
+import org.tallystick.examples.municipality.care.Indication.Assessment;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * What staff change in a case. All steps travel in one operation, since the journal on the ledger shows an operation's name.
+ * Lengths are in quarters of an hour.
+ */
+public sealed interface CareStep {
+    /**
+     * Enters a visit or a correction; for a carer of the case, and for the office. Harmless to repeat.
+     *
+     * @param id random
+     * @param corrects the id of the visit
+     * @param carer who gave the care; by default the caller
+     */
+    record EnterVisit(Hash id, Optional<Hash> corrects, Optional<Hash> carer, Instant start, int quarters)
+            implements CareStep {}
+
+    /** Enters the birth, and the indication as it was assessed after it. For all staff of the case. */
+    record AssessAgain(Assessment assessment, LocalDate born) implements CareStep {}
+
+    /** Enters a whole day in hospital, or takes that back. For all staff of the case. */
+    record EnterHospitalDay(LocalDate day, boolean isInHospital) implements CareStep {}
+
+    /** The word of the case's midwife, who has signed {@link CareHashes#word}. */
+    record GiveExtraHours(int quarters, @MaxBytes(400) String reason, Hash salt, Signed<MidwifeWord> word)
+            implements CareStep {}
+
+    /** A step that only the office takes. */
+    interface OfficeStep {}
+
+    /** Says who sees the case. */
+    record SetCareTeam(CareTeam team) implements CareStep, OfficeStep {}
+
+    /** Corrects the mother's details. */
+    record CorrectMother(Mother mother) implements CareStep, OfficeStep {}
+
+    /** Ends the mother's letter and phone for a letter whose code has this account. */
+    record PrintCareLetter(AccountId code) implements CareStep, OfficeStep {}
+
+    /** Gives the mother notice that open visits will count if she stays silent. */
+    record RemindMother() implements CareStep, OfficeStep {}
+
+    /** Ends the care week, so that it can be billed. */
+    record CloseCase() implements CareStep, OfficeStep {}
+
+    /** Hands the case to the organisation that the mother has chosen. Harmless to repeat. */
+    record HandCaseOver() implements CareStep, OfficeStep {}
+
+    /** Takes a case out of the billing on the ledger, for good. */
+    record SettleOnPaper() implements CareStep, OfficeStep {}
+}

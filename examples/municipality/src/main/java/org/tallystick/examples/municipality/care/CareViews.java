@@ -1,0 +1,125 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Staff;
+import org.tallystick.examples.municipality.care.CareCase.Departure;
+import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareOperations.CareHours;
+import org.tallystick.examples.municipality.care.CareOperations.CareParty;
+import org.tallystick.examples.municipality.care.CareOperations.CaseView;
+import org.tallystick.examples.municipality.care.CareOperations.ExtraView;
+import org.tallystick.examples.municipality.care.CareOperations.IndicationView;
+import org.tallystick.examples.municipality.care.CareOperations.MotherView;
+import org.tallystick.examples.municipality.care.CareOperations.OfficeFacts;
+import org.tallystick.examples.municipality.care.CareOperations.VisitView;
+import org.tallystick.examples.municipality.care.Indication.HospitalDay;
+import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
+import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.model.Hash;
+
+/** Shows cases to their readers. */
+record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare billed) {
+    CaseView forTeam(KeptCase kept) {
+        return view(kept, Optional.empty());
+    }
+
+    CaseView forOffice(KeptCase kept) {
+        CareCase care = kept.now();
+        OfficeFacts facts = new OfficeFacts(
+                parties.named(care.mother().insurer()),
+                care.mother().insured(),
+                care.team(),
+                care.keys().letters().size(),
+                care.keys().phone().isPresent(),
+                moveTo(care),
+                care.course().departure().map(Departure::code),
+                billed.of(care));
+        return view(kept, Optional.of(facts));
+    }
+
+    MotherView forMother(KeptCase kept) {
+        CareCase care = kept.now();
+        return new MotherView(
+                forTeam(kept),
+                kit.organisation(),
+                parties.named(care.mother().insurer()),
+                care.mother().insured(),
+                care.ids().salt(),
+                care.ids().secret(),
+                parties.colleaguesAt(care.mother().insurer()),
+                moveTo(care),
+                care.course().departure().map(Departure::code),
+                care.keys().letters().stream().map(PrintedLetter::at).toList());
+    }
+
+    private Optional<CareParty> moveTo(CareCase care) {
+        return care.course()
+                .departure()
+                .map(Departure::to)
+                .or(() -> care.keys().move().map(MoveWish::to))
+                .map(parties::named);
+    }
+
+    private CaseView view(KeptCase kept, Optional<OfficeFacts> office) {
+        CareCase care = kept.now();
+        Indication indication = care.indication();
+        VisitLog log = care.log();
+        CareHours hours = new CareHours(
+                indication.assessment().quarters(),
+                indication.extra(),
+                indication.takenOff(),
+                indication.earlier().quarters(),
+                log.counted(),
+                log.claimed() - log.counted(),
+                care.left());
+        return new CaseView(
+                kept.id(),
+                care.ids().onLedger(),
+                care.mother().name(),
+                care.mother().address(),
+                care.mother().due(),
+                care.course().phase(),
+                care.keys().consent().isPresent(),
+                view(indication),
+                hours,
+                visits(care),
+                office);
+    }
+
+    private IndicationView view(Indication indication) {
+        return new IndicationView(
+                indication.assessment(),
+                indication.born(),
+                indication.lastDay(),
+                indication.hospital().stream().map(HospitalDay::day).sorted().toList(),
+                indication.extras().stream()
+                        .map(extra -> new ExtraView(
+                                extra.quarters(),
+                                extra.reason(),
+                                parties.staff(extra.midwife()).name(),
+                                extra.at()))
+                        .toList());
+    }
+
+    private List<VisitView> visits(CareCase care) {
+        VisitLog log = care.log();
+        List<VisitLine> counting = log.counting();
+        Map<Hash, Staff> carers = new HashMap<>();
+        return log.lines().stream()
+                .map(line -> new VisitView(
+                        line,
+                        carers.computeIfAbsent(line.carer(), parties::staff).name(),
+                        counting.contains(line),
+                        line.reminder()
+                                .filter(place -> line.isOpen())
+                                .map(place ->
+                                        cases.termLeft(care, log.reminders().get(place)))
+                                .map(kit.now()::plus)))
+                .toList();
+    }
+}

@@ -1,0 +1,44 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.care.CareCase.Phase;
+import org.tallystick.examples.municipality.care.CareOperations.Billing;
+import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
+import org.tallystick.model.Hash;
+
+/** Erases a case by an order of two persons of the office. */
+record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
+    OrderKind kind() {
+        return OrderKind.of("erase-care", CarePart.OFFICE).notes(this::notes);
+    }
+
+    /** Hours that the insurer still owes, or has paid too many of, must be settled first. */
+    Orders.Draft prepare(EraseCareCase erase, WriteRequest request) {
+        CareCase care = cases.get(erase.id()).now();
+        Billing billing = billed.of(care);
+        Operation.require(!billing.isUnderWay(), "CareBeingBilled");
+        boolean isSettled = care.log().open().isEmpty() && care.log().counted() == billing.quarters();
+        Operation.require(isSettled || care.course().phase() == Phase.ON_PAPER, "CareNotSettled");
+        List<Hash> ids = new ArrayList<>(List.of(erase.id()));
+        care.course()
+                .departure()
+                .flatMap(departure -> kit.dossiers().find(Handovers.idOf(departure.code()), Handover.class))
+                .ifPresent(handover -> ids.add(handover.id()));
+        return request.prepare(kind(), kit.dossiers().erasure(ids));
+    }
+
+    /** The note outlives the case, so it has a number and no name. */
+    private List<Note> notes(Orders.Content order) {
+        return order.erasures().stream()
+                .limit(1)
+                .map(id -> Note.warning("ErasesCare", "id", id.shortHex()))
+                .toList();
+    }
+}

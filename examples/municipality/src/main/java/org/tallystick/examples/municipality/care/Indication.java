@@ -1,0 +1,172 @@
+package org.tallystick.examples.municipality.care;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.model.Hash;
+
+/**
+ * The care to which a mother is entitled. All lengths are in quarters of an hour. Methods refuse the operation with a reason.
+ *
+ * @param born empty until the indication has been assessed again after the birth
+ * @param earlier what other organisations have given
+ */
+public record Indication(
+        Assessment assessment,
+        Optional<LocalDate> born,
+        List<HospitalDay> hospital,
+        List<ExtraHours> extras,
+        EarlierCare earlier) {
+    /** 24 hours. */
+    public static final int MIN_QUARTERS = 96;
+
+    /** 80 hours, also with extra hours. */
+    public static final int MAX_QUARTERS = 320;
+
+    static final int MAX_EXTRAS = 6;
+
+    private static final int MIN_DAYS = 8;
+    private static final int MAX_DAYS = 10;
+    private static final int MAX_DAYS_EARLY = 140;
+    private static final int MAX_DAYS_LATE = 28;
+
+    /** How the child is fed, which decides the basic hours. */
+    public enum Feeding {
+        /** 49 hours; a day in hospital takes 6 off. */
+        BREAST(196, 24),
+        /** 45 hours; a day in hospital takes 5.5 off. */
+        BOTTLE(180, 22);
+
+        private final int basic;
+        private final int daily;
+
+        Feeding(int basic, int daily) {
+            this.basic = basic;
+            this.daily = daily;
+        }
+
+        /** The basic indication over eight days. */
+        public Assessment basic() {
+            return new Assessment(this, basic, MIN_DAYS);
+        }
+    }
+
+    /** The indicated hours, over some days of which the first is that of the birth. */
+    public record Assessment(Feeding feeding, int quarters, int days) {
+        Assessment checked() {
+            Operation.require(quarters >= MIN_QUARTERS && quarters <= MAX_QUARTERS, "BadIndication");
+            Operation.require(days >= MIN_DAYS && days <= MAX_DAYS, "BadCareDays");
+            return this;
+        }
+    }
+
+    /**
+     * A whole day without care at home.
+     *
+     * @param left what was unused when it was entered; it never takes off more, since given care stays given
+     */
+    public record HospitalDay(LocalDate day, int left) {}
+
+    /** A midwife's word; 0 quarters says that no more is needed. The ledger has {@link CareHashes#word} of it. */
+    public record ExtraHours(int quarters, String reason, Hash midwife, Instant at, Hash salt) {}
+
+    /**
+     * The care before a handover.
+     *
+     * @param extra the part of the quarters that midwives had given as extra hours
+     * @param until when its last visit ended
+     */
+    public record EarlierCare(int quarters, int extra, Instant until) {
+        static final EarlierCare NONE = new EarlierCare(0, 0, Instant.EPOCH);
+    }
+
+    static Indication of(Assessment assessment) {
+        return new Indication(assessment.checked(), Optional.empty(), List.of(), List.of(), EarlierCare.NONE);
+    }
+
+    /** What the days in hospital take off. */
+    int takenOff() {
+        return hospital.stream()
+                .mapToInt(day -> Math.min(day.left(), assessment.feeding().daily))
+                .sum();
+    }
+
+    /** The extra hours of this and earlier organisations. */
+    int extra() {
+        return earlier.extra() + extras.stream().mapToInt(ExtraHours::quarters).sum();
+    }
+
+    /** The most that this organisation may give. */
+    int allowed() {
+        return assessment.quarters() + extra() - takenOff() - earlier.quarters();
+    }
+
+    Optional<LocalDate> lastDay() {
+        return born.map(day -> day.plusDays(assessment.days() - 1));
+    }
+
+    boolean isInHospital(LocalDate day) {
+        return hospital.stream().anyMatch(stay -> stay.day().equals(day));
+    }
+
+    void requireCareDay(LocalDate day) {
+        LocalDate first = born.orElseThrow(() -> Operation.refusal("NotAssessed"));
+        LocalDate last = lastDay().orElseThrow();
+        Operation.require(!day.isBefore(first) && !day.isAfter(last), "OutsideCareDays", "first", first, "last", last);
+    }
+
+    /** The assessment after the birth. It adds no hours but those of another way of feeding; more takes a midwife's word. */
+    Indication assessed(Assessment next, LocalDate birth, LocalDate due, LocalDate today) {
+        Operation.require(
+                !birth.isAfter(today)
+                        && !birth.isBefore(due.minusDays(MAX_DAYS_EARLY))
+                        && !birth.isAfter(due.plusDays(MAX_DAYS_LATE)),
+                "BadBirthDay");
+        Operation.require(earlier.quarters() == 0 || born.equals(Optional.of(birth)), "BadBirthDay");
+        int most = assessment.quarters() + next.checked().feeding().basic - assessment.feeding().basic;
+        Operation.require(next.quarters() <= Math.max(most, MIN_QUARTERS), "NeedsMidwife");
+        Indication changed = new Indication(next, Optional.of(birth), hospital, extras, earlier);
+        hospital.forEach(stay -> changed.requireCareDay(stay.day()));
+        return changed.withinMaximum();
+    }
+
+    /** Enters a day in hospital, or takes that back. */
+    Indication withHospital(LocalDate day, boolean isInHospital, int used) {
+        requireCareDay(day);
+        if (isInHospital == isInHospital(day)) {
+            return this;
+        }
+        List<HospitalDay> days = new ArrayList<>(hospital);
+        if (isInHospital) {
+            days.add(new HospitalDay(day, allowed() - used));
+        } else {
+            days.removeIf(stay -> stay.day().equals(day));
+        }
+        return new Indication(assessment, born, List.copyOf(days), extras, earlier);
+    }
+
+    Indication withExtra(ExtraHours more) {
+        Operation.require(born.isPresent(), "NotAssessed");
+        Operation.require(more.quarters() >= 0 && more.quarters() <= MAX_QUARTERS, "AboveEightyHours");
+        Operation.require(extras.size() < MAX_EXTRAS, "CareLogFull");
+        List<ExtraHours> all = Stream.concat(extras.stream(), Stream.of(more)).toList();
+        return new Indication(assessment, born, hospital, all, earlier).withinMaximum();
+    }
+
+    /** What the next organisation begins with. Extra hours that were not used lapse, and so do the midwives' reasons. */
+    Indication handedOver(int used, Instant until) {
+        int given = earlier.quarters() + used;
+        int usedExtra = earlier.extra() + Math.min(extra() - earlier.extra(), used);
+        Instant last = until.isAfter(earlier.until()) ? until : earlier.until();
+        return new Indication(assessment, born, hospital, List.of(), new EarlierCare(given, usedExtra, last));
+    }
+
+    private Indication withinMaximum() {
+        Operation.require(assessment.quarters() + extra() <= MAX_QUARTERS, "AboveEightyHours");
+        return this;
+    }
+}

@@ -1,0 +1,52 @@
+package org.tallystick.examples.municipality.care;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import org.tallystick.application.Operation;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * The client of a case.
+ *
+ * @param insurer its name on the ledger
+ * @param insured her number there; never the BSN
+ * @param due the day on which the child is expected
+ */
+public record Mother(
+        String name, Address address, @MaxBytes(64) String insurer, String insured, LocalDate due) {
+    static final String INSURED = "[0-9A-Z]{6,15}";
+
+    private static final int MAX_TEXT = 80;
+    private static final int MAX_SHORT_TEXT = 12;
+
+    /** Two births of one mother lie further apart; a due date that was adjusted does not. */
+    private static final int MONTHS_OF_ONE_BIRTH = 4;
+
+    /** Whether two due dates of one mother are those of the same birth. */
+    static boolean isSameBirth(YearMonth one, YearMonth other) {
+        return Math.abs(ChronoUnit.MONTHS.between(one, other)) <= MONTHS_OF_ONE_BIRTH;
+    }
+
+    /** What was typed, in one spelling; refuses the operation if it cannot be right. */
+    Mother cleaned(LocalDate today) {
+        String number = insured.replaceAll("[-.\\s]", "").toUpperCase(Locale.ROOT);
+        Operation.require(number.matches(INSURED), "BadInsuredNumber");
+        Operation.require(due.isAfter(today.minusYears(1)) && due.isBefore(today.plusYears(1)), "BadDueDate");
+        Address house = new Address(
+                TypedText.required(address.street(), MAX_TEXT),
+                TypedText.required(address.number(), MAX_SHORT_TEXT),
+                TypedText.required(address.postcode(), MAX_SHORT_TEXT),
+                TypedText.required(address.place(), MAX_TEXT));
+        return new Mother(TypedText.required(name, MAX_TEXT), house, insurer, number, due);
+    }
+
+    /** Without personal data, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "a mother";
+    }
+}

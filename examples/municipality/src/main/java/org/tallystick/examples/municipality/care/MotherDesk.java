@@ -1,0 +1,97 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.agreement.CareRecords.CareConsent;
+import org.tallystick.contracts.agreement.CareRecords.FileConsents;
+import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
+import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
+import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
+import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
+import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.model.AccountId;
+
+/** What a mother does on her phone. */
+record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
+    /** Her writes are versions that the organisation keeps for years. A week takes some thirty. */
+    private static final int MAX_VERSIONS = 400;
+
+    /** Whether a key is that of a mother's last letter or of her phone. */
+    boolean isKnown(AccountId key) {
+        return !kit.dossiers().lookup(CareCase.BY_KEY, key).isEmpty();
+    }
+
+    KeptCase ofPhone(Request request) {
+        return caseOf(request, keys -> keys.phone().equals(Optional.of(request.caller())), "CarePhoneUnknown");
+    }
+
+    private KeptCase caseOf(Request request, Predicate<MotherKeys> fits, String otherwise) {
+        return cases.with(CareCase.BY_KEY, request.caller()).stream()
+                .filter(kept -> fits.test(kept.now().keys()))
+                .findFirst()
+                .orElseThrow(() -> Operation.refusal(otherwise));
+    }
+
+    KeptCase useLetter(UseCareLetter use, WriteRequest request) {
+        KeptCase kept = caseOf(request, keys -> keys.code().equals(request.caller()), "CareLetterUnknown");
+        return kept.save(kept.now().withKeys(kept.now().keys().onPhone(use.phone())), request);
+    }
+
+    KeptCase sign(SignCareLog sign, WriteRequest request) {
+        KeptCase kept = ofPhone(request);
+        VisitLog log = kept.now().log();
+        for (VisitAnswer answer : sign.answers()) {
+            log = log.answered(answer.line(), answer.isAccepted());
+        }
+        CareCase care = kept.now().withLog(log);
+        Operation.require(!sign.answers().isEmpty() || kept.version().number() < MAX_VERSIONS, "CareLogFull");
+        requireHers(sign.consent(), care, request);
+        Operation.require(
+                sign.consent().statement().recipient().equals(care.mother().insurer()), "Overtaken");
+        return kept.save(care.withKeys(care.keys().withConsent(Optional.of(sign.consent()))), request);
+    }
+
+    KeptCase withdraw(WriteRequest request) {
+        KeptCase kept = ofPhone(request);
+        return kept.save(kept.now().withoutConsent(), request);
+    }
+
+    KeptCase wishMove(WishCareMove wish, WriteRequest request) {
+        KeptCase kept = ofPhone(request);
+        CareCase care = kept.now();
+        Operation.require(care.course().departure().isEmpty(), "HandedOver");
+        Operation.require(care.isOpen(), "CaseClosed");
+        wish.consent().ifPresent(consent -> {
+            Operation.require(kept.version().number() < MAX_VERSIONS, "CareLogFull");
+            requireHers(consent, care, request);
+            Operation.require(
+                    parties.colleaguesAt(care.mother().insurer()).stream()
+                            .anyMatch(other ->
+                                    other.id().equals(consent.statement().recipient())),
+                    "NoCareAgreement");
+        });
+        Optional<MoveWish> move = wish.consent().map(consent -> new MoveWish(consent, care.summary()));
+        return kept.save(care.withKeys(care.keys().withMove(move)), request);
+    }
+
+    /** The contract sees the signature only when the case is billed, so all that it will ask is checked here. */
+    private void requireHers(Signed<CareConsent> signed, CareCase care, Request request) {
+        CareConsent consent = signed.statement();
+        Operation.require(consent.log().equals(care.summary().commitment()), "Overtaken");
+        Operation.require(
+                signed.signer().equals(request.caller())
+                        && consent.careCase().equals(care.ids().onLedger())
+                        && consent.supplier().equals(kit.organisation())
+                        && consent.number() == CareHashes.numberOf(consent.log())
+                        && consent.validUntil().equals(CareHashes.CONSENT_END)
+                        && consent.submitter().isEmpty()
+                        && kit.isSigned(signed, FileConsents.class),
+                "WrongSignature");
+    }
+}

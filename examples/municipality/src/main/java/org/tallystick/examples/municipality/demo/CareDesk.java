@@ -1,0 +1,200 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.agreement.CareRecords.CareConsent;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
+import org.tallystick.contracts.agreement.CareRecords.MidwifeWord;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkList;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.LetterKeys;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
+import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
+import org.tallystick.examples.municipality.care.CareCase.CareTeam;
+import org.tallystick.examples.municipality.care.CareHashes;
+import org.tallystick.examples.municipality.care.CareOperations.CaseView;
+import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
+import org.tallystick.examples.municipality.care.CareOperations.MotherView;
+import org.tallystick.examples.municipality.care.CareOperations.MyCare;
+import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
+import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
+import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
+import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.care.CareStep;
+import org.tallystick.examples.municipality.care.CareStep.AssessAgain;
+import org.tallystick.examples.municipality.care.CareStep.CloseCase;
+import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
+import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
+import org.tallystick.examples.municipality.care.Indication.Assessment;
+import org.tallystick.examples.municipality.care.Indication.Feeding;
+import org.tallystick.examples.municipality.care.Mother;
+import org.tallystick.examples.municipality.care.MotherKeys;
+import org.tallystick.examples.municipality.care.MothersSignature;
+import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.model.Hash;
+
+/**
+ * Does what the pages of care do, at one care organisation. It keeps no state, so it is safe for use by several threads. Methods
+ * block, and throw a refusal as {@code OperationRejectedException}.
+ */
+public record CareDesk(MadeUpOrganisation organisation) {
+    private static final ContractCodec AGREEMENT = new Agreement().codec();
+    private static final LocalTime MORNING = LocalTime.of(8, 0);
+
+    /** The basic 49 hours over eight days, in quarters. */
+    public static final List<Integer> FULL_WEEK = List.of(32, 32, 28, 24, 24, 20, 20, 16);
+
+    /** A case, and the mother's phone. */
+    public record CareWeek(Hash id, Hash onLedger, Mother mother, Signer phone) {}
+
+    /** A made-up mother, whose name and policy number follow from a number. */
+    public static Mother mother(int number, String insurer, LocalDate due) {
+        List<String> first = List.of("Noor", "Sanne", "Yasmina", "Femke", "Priya", "Iris", "Zeynep");
+        List<String> last = List.of("Achterberg", "Belhadj", "Cornelissen", "Doornbos", "Eikelboom", "Fontijn");
+        String name = first.get(number % first.size()) + " " + last.get(number / first.size() % last.size());
+        Address address = new Address("Ooievaarslaan", Integer.toString(number + 1), "9912 KZ", "Kerfstede");
+        return new Mother(name, address, insurer, "ZE" + (70_410_000 + number), due);
+    }
+
+    /** The first person of the office. */
+    public ApplicationClient office() {
+        return organisation.staff(CarePart.OFFICE, 0);
+    }
+
+    /** A carer, counted from 0. */
+    public ApplicationClient carer(int index) {
+        return organisation.staff(CarePart.CARER, index);
+    }
+
+    /** The midwife. */
+    public ApplicationClient midwife() {
+        return organisation.staff(CarePart.MIDWIFE, 0);
+    }
+
+    /** The pseudonym of a member of staff. */
+    public static Hash personOf(ApplicationClient staff) {
+        return staff.call(new AboutKit()).staff().orElseThrow().person();
+    }
+
+    /** One carer and the midwife, who have signed in afterwards. */
+    public CareTeam team(int carer) {
+        return new CareTeam(List.of(personOf(carer(carer))), Optional.of(personOf(midwife())));
+    }
+
+    /** The office opens a case, whose letter has a code. */
+    public CaseView open(Mother mother, Assessment assessment, CareTeam team, PrintedCode letter) {
+        return office().call(new OpenCareCase(mother, assessment, team, LetterKeys.accountOf(letter)));
+    }
+
+    /** The office opens a case with 49 hours, and the mother uses her letter and consents. Three writes. */
+    public CareWeek begin(Mother mother, int carer) {
+        PrintedCode letter = PrintedCode.random(MotherKeys.LETTER_KIND);
+        CaseView care = open(mother, Feeding.BREAST.basic(), team(carer), letter);
+        Signer phone = organisation.region().key("phone for " + care.id().toHex());
+        CareWeek week = new CareWeek(care.id(), care.onLedger(), mother, phone);
+        UseCareLetter use = new UseCareLetter(organisation.client(phone).account());
+        sign(week, organisation.client(LetterKeys.signInKey(letter)).call(use), List.of());
+        return week;
+    }
+
+    /** A member of staff takes some steps in one write. */
+    public CaseView change(ApplicationClient staff, CareWeek week, List<CareStep> steps) {
+        return staff.call(new ChangeCare(week.id(), steps));
+    }
+
+    /** The birth, and a visit from eight o'clock on each day from then on. The lengths are in quarters of an hour. */
+    public List<CareStep> visits(int carer, LocalDate born, List<Integer> quarters) {
+        Optional<Hash> person = Optional.of(personOf(carer(carer)));
+        List<CareStep> steps = new ArrayList<>(List.of(new AssessAgain(Feeding.BREAST.basic(), born)));
+        for (int day = 0; day < quarters.size(); day++) {
+            Instant start = born.plusDays(day).atTime(MORNING).atZone(Town.ZONE).toInstant();
+            steps.add(new EnterVisit(Secrets.random(), Optional.empty(), person, start, quarters.get(day)));
+        }
+        return steps;
+    }
+
+    /** The midwife signs extra quarters. */
+    public CaseView giveExtra(CareWeek week, int quarters) {
+        Hash salt = Secrets.random();
+        CareKey word = new CareKey(organisation.id(), CareHashes.word(salt, week.onLedger(), quarters));
+        ApplicationClient midwife = midwife();
+        Signed<MidwifeWord> signed =
+                midwife.signStatement(AGREEMENT, (number, end) -> new MidwifeWord(word, number, end, Optional.empty()));
+        return change(
+                midwife,
+                week,
+                List.of(new GiveExtraHours(quarters, "De voeding komt moeizaam op gang.", salt, signed)));
+    }
+
+    /** The mother gives one answer to all open visits, with one signature. */
+    public CaseView answer(CareWeek week, boolean isAccepted) {
+        MotherView view = organisation.client(week.phone()).call(new MyCare());
+        return sign(week, view, MothersSignature.toAll(view, isAccepted));
+    }
+
+    private CaseView sign(CareWeek week, MotherView view, List<VisitAnswer> answers) {
+        ApplicationClient phone = organisation.client(week.phone());
+        CareConsent consent = MothersSignature.of(view, answers, week.mother().insurer());
+        return phone.call(new SignCareLog(answers, phone.signStatement(AGREEMENT, (number, end) -> consent)))
+                .care();
+    }
+
+    /** The office closes a case. */
+    public CaseView close(CareWeek week) {
+        return change(office(), week, List.of(new CloseCase()));
+    }
+
+    /**
+     * A whole care week that is over, in six writes: the child was born on the due date, the office enters the carer's visits, the
+     * mother accepts them, and the case is closed. A carer's weeks may overlap only if they do not run here at the same time.
+     *
+     * @param quarters of each day, together at most 196, such as {@link #FULL_WEEK}
+     */
+    public CareWeek week(Mother mother, int carer, List<Integer> quarters) {
+        CareWeek week = begin(mother, carer);
+        change(office(), week, visits(carer, mother.due(), quarters));
+        answer(week, /* isAccepted= */ true);
+        close(week);
+        return week;
+    }
+
+    /**
+     * The team lead prepares the statement of the closed cases under an agreement. {@link WorkDesk} approves and accepts it.
+     *
+     * @return empty while too few cases are closed
+     */
+    public Optional<DeskStatement> prepareBill(Hash agreement) {
+        ApplicationClient lead = organisation.teamLead();
+        Optional<WorkEntry> proposed = lead.call(new CareToBill()).stream()
+                .filter(proposal -> proposal.agreement().equals(agreement))
+                .flatMap(proposal -> proposal.entry().stream())
+                .findFirst();
+        proposed.ifPresent(entry -> lead.call(new PrepareCareBill(lead.signStatement(
+                AGREEMENT, (number, end) -> new WorkList(List.of(entry), number, end, Optional.empty())))));
+        return proposed.map(entry -> WorkDesk.show(lead, agreement, entry.period()).stream()
+                .filter(work -> work.id().equals(entry.id()))
+                .map(work -> new DeskStatement(
+                        work.id(),
+                        agreement,
+                        entry.period(),
+                        "",
+                        work.row().amount().units()))
+                .findFirst()
+                .orElseThrow());
+    }
+}

@@ -1,0 +1,91 @@
+// Statements of care: what the care organisation can bill, and the lines that the insurer has received.
+/** @import { Child } from '../../parts.js' */
+/** @import { CareParty } from './types.js' */
+import {
+  card,
+  dataTable,
+  el,
+  form,
+  formatMonth,
+  keyFigures,
+  note,
+  pathInRole,
+  read,
+  saveAndRedraw,
+  session,
+  signFreshStatement,
+} from '../kit/kit.js';
+import { formatHours } from './hours.js';
+import { t } from './texts.js';
+
+/**
+ * @typedef {object} CareProposal
+ * @property {string} agreement
+ * @property {CareParty} insurer
+ * @property {number} ready
+ * @property {number} minimum
+ * @property {{period: string, cases: string[], items: {hundredths: number}[]}} [entry]
+ */
+
+/** @typedef {Record<'indicated' | 'extra' | 'quarters' | 'before', number> & {insured: string, due: string}} Line */
+/** @typedef {{supplier: CareParty, at: string, lines: Line[]}} ReceivedBill */
+
+const HUNDREDTHS_A_QUARTER = 25;
+
+/** @returns {Promise<Child>} */
+export async function drawBills() {
+  /** @type {[CareProposal[], ReceivedBill[]]} */
+  const [proposals, received] = await Promise.all([
+    read('CareToBill'),
+    read('ReceivedCare').catch((error) => (error.reason === 'NotAllowed' ? [] : Promise.reject(error))),
+  ]);
+  return [
+    el('p', t('bill.hint')),
+    proposals.map(proposalCard),
+    received.map(receivedCard),
+    proposals.length + received.length === 0 && el('p.soft', t('bill.none')),
+  ];
+}
+
+/** @param {CareProposal} proposal */
+function proposalCard({ agreement, insurer, ready, minimum, entry }) {
+  if (!entry) {
+    const figures = keyFigures([t('bill.ready'), ready], [t('bill.minimum'), minimum]);
+    return card(insurer.name, figures, ready > 0 && note('warn', t('bill.tooFew')));
+  }
+  const run = async () => {
+    const signed = await signFreshStatement(session.client, 'agreement', 'WorkList', { entries: [entry] });
+    const path = pathInRole('period', { agreement, period: entry.period });
+    return saveAndRedraw('PrepareCareBill', { signed }, t('bill.prepared'), path);
+  };
+  const hours = formatHours(entry.items[0].hundredths / HUNDREDTHS_A_QUARTER);
+  const figures = keyFigures([t('bill.ready'), entry.cases.length], [t('bill.hours'), hours]);
+  return card(insurer.name, form(figures, { label: t('bill.prepare'), run }));
+}
+
+/** @param {ReceivedBill} bill */
+function receivedCard({ supplier, at, lines }) {
+  /** @type {(title: string, field: 'indicated' | 'extra' | 'quarters' | 'before') => import('../kit/kit.js').Column<Line>} */
+  const hours = (title, field) => ({
+    title,
+    numeric: true,
+    value: (line) => line[field],
+    show: (line) => formatHours(line[field]),
+  });
+  const name = t('bill.received', { supplier: supplier.name, at });
+  return card(
+    name,
+    dataTable({
+      name,
+      rows: lines,
+      columns: [
+        { title: t('bill.insured'), value: ({ insured }) => insured },
+        { title: t('bill.due'), value: ({ due }) => due, show: ({ due }) => formatMonth(due) },
+        hours(t('new.indication'), 'indicated'),
+        hours(t('hours.extra'), 'extra'),
+        hours(t('hours.received'), 'quarters'),
+        hours(t('bill.before'), 'before'),
+      ],
+    }),
+  );
+}

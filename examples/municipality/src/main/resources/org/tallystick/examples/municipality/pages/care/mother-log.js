@@ -1,0 +1,95 @@
+// How a mother begins, and her answers to visits.
+/** @import { Child } from '../../parts.js' */
+/** @import { VisitAnswer } from './hashes.js' */
+/** @import { MotherView, VisitView } from './types.js' */
+import { town } from '../common/town.js';
+import { button, card, codeField, el, form, note, output, redraw, row, saveAndRedraw } from '../kit/kit.js';
+import { hoursCard, visitText, visitsCard } from './case-parts.js';
+import { requireCare, signConsent, useLetter } from './mother-phone.js';
+import { t } from './texts.js';
+
+/** @returns {Child} */
+export function codeCard() {
+  /** @param {Record<string, string>} values */
+  const run = async ({ code }) => {
+    await useLetter(code);
+    await redraw();
+  };
+  return [
+    card(null, form([el('p', t('code.hint')), codeField(t('code.field'), 'code')], { label: t('code.next'), run })),
+    card(t('code.lostTitle'), el('p', t('code.lost'))),
+  ];
+}
+
+/**
+ * @param {MotherView} view
+ * @param {VisitAnswer[]} answers
+ * @param {string} message
+ */
+async function sign(view, answers, message) {
+  return saveAndRedraw('SignCareLog', { answers, consent: await signConsent(view, answers) }, message);
+}
+
+/**
+ * @param {MotherView} view
+ * @returns {HTMLElement}
+ */
+export function sharedFacts({ insurer, insured }) {
+  const facts = [
+    t('consent.log', { organisation: town.name }),
+    t('consent.insurer', { insurer: insurer.name, insured }),
+    t('consent.ledger'),
+    t('consent.silence'),
+  ];
+  return el(
+    'ul.care-facts',
+    facts.map((fact) => el('li', fact)),
+  );
+}
+
+/**
+ * She sees her log also without consent.
+ * @param {MotherView} view
+ * @returns {Child}
+ */
+export function consentCard(view) {
+  const { care } = view;
+  const agree = { label: t('consent.agree'), run: () => sign(view, [], t('consent.done')) };
+  return [
+    card(t('consent.greeting', { name: care.name }), form([sharedFacts(view), el('p', t('consent.free'))], agree)),
+    care.visits.length > 0 && [hoursCard(care), visitsCard(care, care.visits)],
+  ];
+}
+
+/**
+ * @param {MotherView} view
+ * @param {VisitView} visit
+ */
+function questionCard(view, visit) {
+  const result = output();
+  /** @type {(label: string, isAccepted: boolean, message: string) => HTMLElement} */
+  const answer = (label, isAccepted, message) =>
+    button({ label, run: () => sign(view, [{ line: visit.line.id, isAccepted }], message) }, result, {
+      primary: isAccepted,
+    });
+  return card(
+    t('log.question'),
+    visitText(visit, view.care),
+    row(answer(t('log.yes'), true, t('log.accepted')), answer(t('log.no'), false, t('log.rejected'))),
+    result,
+  );
+}
+
+/** @returns {Promise<Child>} */
+export async function drawLog() {
+  const view = await requireCare();
+  const { care } = view;
+  const open = care.visits.filter(({ line }) => line.answer === 'OPEN');
+  const others = care.visits.filter((visit) => !open.includes(visit));
+  return [
+    care.phase !== 'OPEN' && note('good', t('log.over')),
+    care.phase !== 'ON_PAPER' && open.map((visit) => questionCard(view, visit)),
+    hoursCard(care),
+    (others.length > 0 || open.length === 0) && visitsCard(care, others),
+  ];
+}

@@ -1,0 +1,66 @@
+// The key of a mother's phone, and what she signs with it. The phone keeps nothing but that key.
+/** @import { VisitAnswer } from './hashes.js' */
+/** @import { MotherView } from './types.js' */
+import { Key, signStatement } from '../../tallystick.js';
+import {
+  clientFor,
+  connectWith,
+  keptKey,
+  keyOfCode,
+  ownKey,
+  read,
+  refuse,
+  session,
+  storageKey,
+  write,
+} from '../kit/kit.js';
+import { consentFields } from './hashes.js';
+
+/** Each letter gets a key of its own, so a wrong code never costs the key that works. */
+const keyName = (/** @type {string} */ letter) => `mother ${letter}`;
+const lastLetterKey = () => storageKey('mother letter');
+
+/** @returns {Promise<void>} */
+export async function connectPhone() {
+  const letter = localStorage.getItem(lastLetterKey());
+  await connectWith((letter && (await keptKey(keyName(letter)))) || (await Key.generate()));
+}
+
+/**
+ * Moves a letter to this phone.
+ * @param {string} code
+ * @returns {Promise<void>}
+ */
+export async function useLetter(code) {
+  const letter = await keyOfCode(code);
+  const phone = await ownKey(keyName(letter.account));
+  await write('UseCareLetter', { phone: phone.account }, { client: await clientFor(letter) });
+  localStorage.setItem(lastLetterKey(), letter.account);
+  await connectWith(phone);
+}
+
+/** @returns {Promise<MotherView | undefined>} undefined if this phone has no case, or no longer */
+export async function myCare() {
+  if (!localStorage.getItem(lastLetterKey())) {
+    return undefined;
+  }
+  return read('MyCare').catch((error) => (error.reason === 'CarePhoneUnknown' ? undefined : Promise.reject(error)));
+}
+
+/** @returns {Promise<MotherView>} */
+export async function requireCare() {
+  return (await myCare()) ?? refuse('CarePhoneUnknown');
+}
+
+/**
+ * Signs the log as the screen shows it, with some answers.
+ * @param {MotherView} view
+ * @param {VisitAnswer[]} answers
+ * @param {string} [recipient] the insurer by default
+ * @returns {Promise<object>}
+ */
+export async function signConsent(view, answers, recipient = view.insurer.id) {
+  const { client } = session;
+  const fields = await consentFields(view, answers, recipient);
+  return signStatement(client.chainId, await client.schema('agreement'), 'CareConsent', fields, client.keys);
+}

@@ -1,0 +1,112 @@
+// A page saves what it must send, and keeps it until the server has answered.
+// So an entry survives a lost connection and a closed page. Sending one twice must be harmless.
+
+/**
+ * @typedef {object} OutboxEntry
+ * @property {string} id its key in the storage, by which entries are ordered
+ * @property {string} [reason] why it was refused; absent while it waits
+ */
+
+/** @typedef {{status: 'booked' | 'unknown'} | {status: 'refused', problem: {reason: string}}} Delivery */
+
+/** The most entries that one call of `sendWaiting` starts to send. */
+const MAX_BATCH = 10;
+
+/**
+ * The entries of one sender that the server has not booked.
+ * @template {OutboxEntry} Entry
+ * @template {Delivery} Outcome
+ */
+export class StoredOutbox {
+  #storage;
+  #prefix;
+  #deliver;
+
+  /** @type {Map<string, Promise<Outcome>>} the attempts under way, by the id of their entry */
+  #sending = new Map();
+
+  /**
+   * @param {Storage} storage
+   * @param {string} prefix the beginning of all keys of this outbox in the storage
+   * @param {(entry: Entry) => Promise<Outcome>} deliver never rejects
+   */
+  constructor(storage, prefix, deliver) {
+    this.#storage = storage;
+    this.#prefix = prefix;
+    this.#deliver = deliver;
+  }
+
+  /**
+   * The entries that wait and those that were refused, in the order of their names.
+   * @returns {Entry[]}
+   */
+  entries() {
+    return Object.entries(this.#storage)
+      .filter(([key]) => key.startsWith(this.#prefix))
+      .sort(([left], [right]) => (left < right ? -1 : 1))
+      .map(([, json]) => JSON.parse(json));
+  }
+
+  /**
+   * Saves an entry without sending it.
+   * @param {string} name
+   * @param {Omit<Entry, 'id'>} made
+   * @returns {Entry}
+   */
+  save(name, made) {
+    const entry = /** @type {Entry} */ ({ ...made, id: this.#prefix + name });
+    this.#store(entry);
+    return entry;
+  }
+
+  /** @param {Entry} entry */
+  remove(entry) {
+    this.#storage.removeItem(entry.id);
+  }
+
+  /**
+   * Sends an entry, or joins the attempt that is under way. A booked entry leaves the outbox, and a refused one stays
+   * with its reason.
+   * @param {Entry} entry
+   * @returns {Promise<Outcome>}
+   */
+  send(entry) {
+    let attempt = this.#sending.get(entry.id);
+    if (!attempt) {
+      attempt = this.#attempt(entry).finally(() => this.#sending.delete(entry.id));
+      this.#sending.set(entry.id, attempt);
+    }
+    return attempt;
+  }
+
+  /**
+   * Sends the first entries that are neither refused nor under way.
+   * @returns {Promise<number>} how many were sent, whatever their outcome
+   */
+  async sendWaiting() {
+    const batch = this.entries()
+      .filter((entry) => !entry.reason && !this.#sending.has(entry.id))
+      .slice(0, MAX_BATCH);
+    await Promise.allSettled(batch.map((entry) => this.send(entry)));
+    return batch.length;
+  }
+
+  /**
+   * @param {Entry} entry
+   * @returns {Promise<Outcome>}
+   */
+  async #attempt(entry) {
+    const outcome = await this.#deliver(entry);
+    if (outcome.status === 'booked') {
+      this.remove(entry);
+    } else if (outcome.status === 'refused') {
+      this.#store({ ...entry, reason: outcome.problem.reason });
+    }
+    return outcome;
+  }
+
+  /** @param {Entry} entry */
+  #store(entry) {
+    this.#storage.setItem(entry.id, JSON.stringify(entry));
+  }
+}

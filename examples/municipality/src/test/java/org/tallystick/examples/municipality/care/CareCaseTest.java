@@ -1,0 +1,242 @@
+package org.tallystick.examples.municipality.care;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.BenchTown.assertRefused;
+import static org.tallystick.examples.municipality.care.MadeUpCases.BORN;
+import static org.tallystick.examples.municipality.care.MadeUpCases.KARIN;
+import static org.tallystick.examples.municipality.care.MadeUpCases.KHADIJA;
+import static org.tallystick.examples.municipality.care.MadeUpCases.PIEN;
+import static org.tallystick.examples.municipality.care.MadeUpCases.TODAY;
+import static org.tallystick.examples.municipality.care.MadeUpCases.VERA;
+import static org.tallystick.examples.municipality.care.MadeUpCases.answered;
+import static org.tallystick.examples.municipality.care.MadeUpCases.at;
+import static org.tallystick.examples.municipality.care.MadeUpCases.born;
+import static org.tallystick.examples.municipality.care.MadeUpCases.consent;
+import static org.tallystick.examples.municipality.care.MadeUpCases.correction;
+import static org.tallystick.examples.municipality.care.MadeUpCases.entered;
+import static org.tallystick.examples.municipality.care.MadeUpCases.extra;
+import static org.tallystick.examples.municipality.care.MadeUpCases.nearlyUsedUp;
+import static org.tallystick.examples.municipality.care.MadeUpCases.visit;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Secrets;
+import org.tallystick.examples.municipality.care.CareCase.CareTeam;
+import org.tallystick.examples.municipality.care.CareCase.Phase;
+import org.tallystick.examples.municipality.care.Indication.Assessment;
+import org.tallystick.examples.municipality.care.Indication.Feeding;
+import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.VisitLog.Answer;
+import org.tallystick.examples.municipality.care.VisitLog.Reminder;
+import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.model.Hash;
+
+class CareCaseTest {
+    private final CareCase care = born(Feeding.BREAST.basic());
+    private final VisitLine first = visit(1, 16);
+
+    @Test
+    void aVisitHoldsItsHoursUntilTheMotherRejectsIt() {
+        assertThat(care.withLine(first).left()).isEqualTo(180);
+        assertThat(care.withLine(first).log().counted()).isZero();
+        assertThat(answered(care, first, true).log().counted()).isEqualTo(16);
+        assertThat(answered(care, first, false).left()).isEqualTo(196);
+    }
+
+    @Test
+    void careIsCountedInQuarterHours() {
+        assertRefused("NotQuarterHours", () -> care.withLine(visit(KARIN, at(1, "08:10"), 4)));
+        for (int quarters : List.of(0, -4, 49)) {
+            assertRefused("BadVisitLength", () -> care.withLine(visit(1, quarters)));
+        }
+    }
+
+    @Test
+    void aVisitBeginsOnOneOfTheIndicatedDays() {
+        assertRefused("OutsideCareDays", () -> care.withLine(visit(KARIN, at(0, "23:45"), 8)));
+        assertRefused("OutsideCareDays", () -> care.withLine(visit(KARIN, at(9, "00:00"), 8)));
+        care.withLine(visit(KARIN, at(8, "23:45"), 8));
+        care.assessed(new Assessment(Feeding.BREAST, 196, 10), BORN, TODAY).withLine(visit(10, 8));
+    }
+
+    @Test
+    void hoursAboveTheIndicationNeedAMidwife() {
+        assertThat(assertRefused("AboveIndication", () -> nearlyUsedUp().withLine(visit(5, 5))))
+                .containsEntry("hours", 1);
+        assertRefused(
+                "AboveIndication", () -> nearlyUsedUp().withLine(visit(5, 4)).withLine(visit(6, 1)));
+        assertThat(nearlyUsedUp().withExtra(extra(1)).withLine(visit(5, 5)).left())
+                .isZero();
+    }
+
+    @Test
+    void twoCarersCannotBeThereAtOnceButCanFollowEachOther() {
+        CareCase with = care.withLine(first);
+        assertRefused("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "11:45"), 4)));
+        assertRefused("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "07:00"), 24)));
+        with.withLine(visit(KHADIJA, at(1, "12:00"), 4));
+        answered(care, first, false).withLine(visit(KHADIJA, at(1, "08:00"), 16));
+    }
+
+    @Test
+    void aNightVisitOverlapsTheNextMorning() {
+        CareCase night = care.withLine(visit(KHADIJA, at(1, "23:00"), 40));
+        assertRefused("TwoCarers", () -> night.withLine(visit(2, 4)));
+    }
+
+    @Test
+    void aVisitThatIsSentTwiceCountsOnceAlsoAfterTheCaseIsClosed() {
+        CareCase closed = answered(care, first, true).closed();
+        assertThat(closed.withLine(entered(first, at(30, "08:00"), false))).isEqualTo(closed);
+    }
+
+    @Test
+    void aVisitThatIsTypedTwiceIsRefused() {
+        assertRefused("VisitTwice", () -> care.withLine(first).withLine(visit(1, 16)));
+        VisitLine longer = new VisitLine(
+                first.id(),
+                first.id(),
+                KARIN,
+                first.start(),
+                20,
+                first.enteredAt(),
+                false,
+                Answer.OPEN,
+                Optional.empty());
+        assertRefused("VisitDiffers", () -> care.withLine(first).withLine(longer));
+    }
+
+    @Test
+    void aVisitFromAPhoneWithoutConnectionArrivesWithinAWeekOrThroughTheOffice() {
+        care.withLine(visit(3, 8)).withLine(entered(first, at(8, "12:00"), false));
+        assertRefused("VisitTooLate", () -> care.withLine(entered(first, at(8, "12:01"), false)));
+        care.withLine(entered(first, at(40, "12:00"), true));
+        assertRefused("CareInFuture", () -> care.withLine(entered(first, at(1, "11:30"), false)));
+    }
+
+    @Test
+    void aLateVisitInAClosedCaseGoesThroughTheOffice() {
+        CareCase closed = answered(care, first, true).closed();
+        assertRefused("CaseClosed", () -> closed.withLine(visit(2, 8)));
+        assertThat(closed.withLine(entered(visit(2, 8), at(9, "08:00"), true)).isOpen())
+                .isTrue();
+        assertRefused("CaseClosed", () -> closed.in(Phase.ON_PAPER).withLine(correction(first, 4)));
+    }
+
+    @Test
+    void aCorrectionAfterAcceptanceCountsOnlyOnceItIsAcceptedToo() {
+        CareCase accepted = answered(care, first, true);
+        VisitLine less = correction(first, 12);
+        assertThat(accepted.withLine(less).log().counted()).isEqualTo(16);
+        assertThat(accepted.withLine(less).left()).isEqualTo(180);
+        assertThat(answered(accepted, less, false).log().counted()).isEqualTo(16);
+        assertThat(answered(accepted, less, true).log().counted()).isEqualTo(12);
+        assertThat(answered(accepted, correction(first, 0), true).left()).isEqualTo(196);
+        assertThat(answered(accepted, less, true).log().lines()).hasSize(2);
+    }
+
+    @Test
+    void aCorrectionBeforeTheAnswerEndsTheQuestion() {
+        CareCase corrected = care.withLine(first).withLine(correction(first, 12));
+        assertRefused("VisitNotOpen", () -> corrected.log().answered(first.id(), true));
+        assertThat(corrected.withLine(correction(first, 0)).log().open()).isEmpty();
+    }
+
+    @Test
+    void aCorrectionIsBoundByAllRulesOfAVisit() {
+        CareCase full = nearlyUsedUp();
+        VisitLine last = visit(5, 4);
+        assertRefused("AboveIndication", () -> full.withLine(last).withLine(correction(last, 5)));
+        CareCase two = care.withLine(first).withLine(visit(KHADIJA, at(1, "12:00"), 4));
+        assertRefused("TwoCarers", () -> two.withLine(correction(first, 17)));
+        assertRefused("OtherCarer", () -> care.withLine(correction(first, 4)));
+        assertRefused("OtherCarer", () -> care.withLine(visit(VERA, at(1, "08:00"), 4)));
+    }
+
+    @Test
+    void silenceAcceptsOnlyTheVisitsThatAReminderNames() {
+        CareCase reminded = care.withLine(first).reminded(Secrets.random(), at(2, "09:00"));
+        VisitLog log = reminded.withLine(visit(2, 8)).log().afterSilence(reminder -> true);
+        assertThat(log.counted()).isEqualTo(16);
+        assertThat(log.signed()).isZero();
+        assertThat(log.unanswered()).extracting(Reminder::quarters).containsExactly(16);
+        assertRefused("NothingToRemind", () -> reminded.reminded(Secrets.random(), at(3, "09:00")));
+    }
+
+    @Test
+    void aCorrectionOrAWithdrawalEndsATerm() {
+        CareCase reminded = care.withLine(first).reminded(Secrets.random(), at(2, "09:00"));
+        for (CareCase changed : List.of(reminded.withLine(correction(first, 20)), reminded.withoutConsent())) {
+            assertThat(changed.log().afterSilence(reminder -> true).counted()).isZero();
+        }
+    }
+
+    @Test
+    void aCaseClosesOnlyWhenEveryVisitHasItsAnswer() {
+        assertRefused("OpenVisits", () -> care.withLine(first).closed());
+    }
+
+    @Test
+    void nothingIsLoggedWithoutConsent() {
+        assertRefused("NoCareConsent", () -> care.withoutConsent().withLine(first));
+    }
+
+    @Test
+    void aCarerIsNeitherMidwifeNorPrinterOfTheLetter() {
+        assertRefused("MidwifeIsCarer", () -> care.withTeam(new CareTeam(List.of(VERA), Optional.of(VERA))));
+        assertRefused(
+                "MidwifeIsCarer", () -> care.withLine(first).withTeam(new CareTeam(List.of(), Optional.of(KARIN))));
+        assertRefused(
+                "MidwifeIsCarer",
+                () -> care.withExtra(extra(4)).withTeam(new CareTeam(List.of(VERA), Optional.empty())));
+        assertRefused("CarerPrintedLetter", () -> care.withTeam(new CareTeam(List.of(PIEN), Optional.empty())));
+    }
+
+    @Test
+    void afterAHandoverHoursCanOnlyFall() {
+        assertRefused("NoMoveConsent", () -> care.handedOver("code"));
+        CareCase used = answered(care, first, true);
+        MoveWish wish = new MoveWish(consent("other"), used.summary());
+        CareCase moving = used.withKeys(used.keys().withMove(Optional.of(wish)));
+        assertRefused("OpenVisits", () -> moving.withLine(visit(2, 4)).handedOver("code"));
+        CareCase gone = moving.handedOver("code");
+        assertRefused("HandedOver", () -> gone.withLine(correction(first, 17)));
+        CareCase lowered = answered(gone, correction(first, 8), true);
+        assertRefused("HandedOver", () -> lowered.withLine(entered(visit(2, 4), at(3, "08:00"), true)));
+        assertRefused("HandedOver", () -> lowered.withExtra(extra(4)));
+    }
+
+    @Test
+    void theMothersDetailsAreCleanedAndChecked() {
+        Mother typed = new Mother(" Noor\n A ", care.mother().address(), "insurer", "ze 7041.00-01", BORN);
+        assertThat(typed.cleaned(TODAY))
+                .extracting(Mother::name, Mother::insured)
+                .containsExactly("Noor A", "ZE70410001");
+        assertRefused("BadDueDate", () -> typed.cleaned(BORN.plusYears(2)));
+        assertRefused("BadInsuredNumber", () -> new Mother("N", typed.address(), "insurer", "12", BORN).cleaned(TODAY));
+    }
+
+    /** {@code care.test.mjs} has the same values. */
+    @Test
+    void thePagesComputeTheSameHashes() {
+        Hash one = Hash.fromHex("11".repeat(32));
+        Hash two = Hash.fromHex("22".repeat(32));
+        VisitLine line = new VisitLine(
+                one,
+                one,
+                KARIN,
+                Instant.parse("2027-03-01T07:00:00Z"),
+                16,
+                Instant.EPOCH,
+                false,
+                Answer.ACCEPTED,
+                Optional.empty());
+        LogSummary summary = LogSummary.of(one, two, care.mother(), new VisitLog(List.of(line), List.of()));
+        assertThat(summary.commitment().toHex())
+                .isEqualTo("e872c4684658b6f7e45ec442f94b7071bf0e3aa8607e06aacfbf00b9d5bf07d1");
+        assertThat(CareHashes.word(one, two, 12).toHex())
+                .isEqualTo("8c119e42f968dd05a83547543af86fd935cf892186b41b2b7e219ef90a97b2e5");
+    }
+}

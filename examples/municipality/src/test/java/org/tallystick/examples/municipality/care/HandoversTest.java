@@ -1,0 +1,107 @@
+package org.tallystick.examples.municipality.care;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.CareOperations.CareHours;
+import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
+import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
+import org.tallystick.examples.municipality.care.CareStep.CloseCase;
+import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
+
+class HandoversTest {
+    private final BenchCare first = new BenchCare();
+    private final BenchCare second = new BenchCare(first.region, "ooievaar");
+    private final BenchCase care = first.begin(0);
+
+    private String handOver() {
+        first.change(first.carer, care, BenchCare.visit(2, 48), BenchCare.visit(3, 48));
+        first.answer(care, true);
+        first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
+        first.change(first.office, care, new HandCaseOver());
+        return first.phoneOf(care).handover().orElseThrow();
+    }
+
+    private TakeOverCare taking(BenchCare by, String code) {
+        return new TakeOverCare("wieg", code, by.team(), by.newKey());
+    }
+
+    @Test
+    void theNextOrganisationGivesOnlyTheRestAndTheInsurerPaysEachHourOnce() {
+        TakeOverCare take = taking(second, handOver());
+        BenchCase next = second.activate(second.home.call(second.office, take), take.code());
+        assertThat(second.show(next).hours()).isEqualTo(new CareHours(196, 0, 0, 96, 0, 0, 100));
+        assertThat(second.show(next).visits()).isEmpty();
+        second.refuses("BeforeHandover", second.carer, next, BenchCare.visit(3, 4));
+        second.change(second.carer, next, BenchCare.visit(4, 48), BenchCare.visit(5, 48));
+        second.refuses("AboveIndication", second.carer, next, BenchCare.visit(6, 5));
+        first.refuses("CaseClosed", first.carer, care, BenchCare.visit(4, 4));
+        second.answer(next, true);
+        second.change(second.office, next, new CloseCase());
+
+        List.of(1, 2).forEach(mother -> first.closed(mother, 4));
+        List.of(3, 4).forEach(mother -> second.closed(mother, 4));
+        assertThat(second.bill().state()).isEqualTo(WorkState.BILLED);
+        assertThat(first.bill().state()).isEqualTo(WorkState.BILLED);
+    }
+
+    @Test
+    void aHandoverNeedsTheMothersConsentWhichSheCanTakeBack() {
+        first.refuses("NoMoveConsent", first.office, care, new HandCaseOver());
+        first.home.refuses(
+                "NoCareAgreement",
+                care.phone(),
+                new WishCareMove(Optional.of(first.consent(care, List.of(), "insurer"))));
+        first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
+        first.home.call(care.phone(), new WishCareMove(Optional.empty()));
+        first.refuses("NoMoveConsent", first.office, care, new HandCaseOver());
+    }
+
+    @Test
+    void onlyTheChosenOrganisationTakesOverAndOnlyOnce() {
+        BenchCare third = new BenchCare(first.region, "third");
+        String code = handOver();
+        third.home.refuses("NoHandover", third.office, taking(third, code));
+        second.home.refuses("NoHandover", second.office, taking(second, Handovers.newCode()));
+        second.home.refuses("MistypedCode", second.office, taking(second, "V123"));
+        assertThat(first.change(first.office, care, new HandCaseOver())
+                        .office()
+                        .orElseThrow()
+                        .handover())
+                .contains(code);
+        second.home.call(second.office, taking(second, code));
+        second.home.refuses("CaseExists", second.office, taking(second, code));
+    }
+
+    @Test
+    void aHandoverThatTheMotherHasNotSignedIsRefused() {
+        CareCase kept = first.kept(care);
+        String code = Handovers.newCode();
+        Handover forged = new Handover(
+                kept.mother(), kept.indication(), kept.keys().consent().orElseThrow(), kept.summary());
+        first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));
+        second.home.refuses("BadHandover", second.office, taking(second, code));
+    }
+
+    @Test
+    void withoutAHandoverTheInsurersNodeFindsTheSecondIndicationOfOneBirth() {
+        BenchCase again = second.begin(0);
+        for (BenchCare bench : List.of(first, second)) {
+            BenchCase own = bench == first ? care : again;
+            bench.change(bench.carer, own, BenchCare.visit(2, 48), BenchCare.visit(3, 48), BenchCare.visit(4, 4));
+            bench.answer(own, true);
+            bench.change(bench.office, own, new CloseCase());
+            List.of(1, 2).forEach(mother -> bench.closed(mother, 4));
+        }
+        first.bill();
+        WorkRow twice = second.work(second.submit());
+        assertThat(twice.objection().orElseThrow().ground()).isEqualTo(DisputeGround.LINES_DIFFER);
+    }
+}
