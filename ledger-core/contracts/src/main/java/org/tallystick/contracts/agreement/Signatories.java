@@ -45,7 +45,7 @@ record Signatories(AgreementTables tables) {
     }
 
     static boolean isClerk(CallContext context, Party party) {
-        return holds(context, context.sender(), Agreement.CLERK, party, Amount.ZERO);
+        return holds(context, context.sender(), Agreement.CLERK, party);
     }
 
     static void requireClerkOrOffice(CallContext context, Party party) throws ContractRevert {
@@ -70,7 +70,7 @@ record Signatories(AgreementTables tables) {
     /** Checks for an enrolled person who has one of some functions now. That is enough for what gains nothing. */
     static Signoff person(CallContext context, Party member, AccountId key, List<String> functions)
             throws ContractRevert {
-        boolean hasFunction = functions.stream().anyMatch(role -> holds(context, key, role, member, Amount.ZERO));
+        boolean hasFunction = functions.stream().anyMatch(role -> holds(context, key, role, member));
         Optional<Hash> person = context.query(new PersonOf(member.host(), key));
         require(hasFunction && person.isPresent(), new NotInFunction(member));
         return new Signoff(key, person.orElseThrow(), context.timestamp());
@@ -84,27 +84,24 @@ record Signatories(AgreementTables tables) {
         return person;
     }
 
-    /** Checks for a confirmed person with a function whose mandate, and whose role's own amount, cover a statement. */
+    /** Checks for a confirmed person with a function whose mandate in the terms covers a statement. */
     static Signoff mandated(CallContext context, Party member, AccountId key, SigningLimits limits, Amount amount)
             throws ContractRevert {
         Signoff person = confirmedPerson(context, member, key, DECIDERS);
         Amount highest = Amount.ZERO;
         for (String role : DECIDERS) {
             Amount limit = role.equals(Agreement.MANAGER) ? limits.manager() : limits.budgetHolder();
-            if (isAtMost(amount, limit)) {
-                if (holds(context, key, role, member, amount)) {
-                    return person;
-                }
-            } else if (isAtMost(highest, limit) && holds(context, key, role, member, limit)) {
+            if (isAtMost(highest, limit) && holds(context, key, role, member)) {
                 highest = limit;
             }
         }
-        throw new ContractRevert(new BeyondMandate(highest));
+        require(isAtMost(amount, highest), new BeyondMandate(highest));
+        return person;
     }
 
-    private static boolean holds(CallContext context, AccountId key, String role, Party party, Amount amount) {
+    private static boolean holds(CallContext context, AccountId key, String role, Party party) {
         try {
-            context.query(new RequireRole(key, role, party.host(), amount, context.timestamp()));
+            context.query(new RequireRole(key, role, party.host(), Amount.ZERO, context.timestamp()));
             return true;
         } catch (ContractRevert missing) {
             return false;

@@ -62,13 +62,15 @@ class SignatoriesTest extends WorkBench {
     }
 
     @Test
-    void theAmountOfAPersonsOwnRoleCountsToo() throws ContractRevert {
+    void aFunctionNeedsNoAmountOfItsOwnSinceSignInGivesNone() throws ContractRevert {
         Hash work = approved(hours("Anna"));
         bench.decide(new AccessContract.Grant(
                 new AccessContract.Holder(Agreement.MANAGER, client.manager, "delft"),
-                new AccessContract.Terms(Optional.empty(), Amount.of(100))));
+                new AccessContract.Terms(Optional.empty(), Amount.ZERO)));
 
-        assertThat(reasonOf(() -> accept(work))).isInstanceOf(BeyondMandate.class);
+        accept(work);
+
+        assertThat(work(work).trail().decider()).isPresent();
     }
 
     @Test

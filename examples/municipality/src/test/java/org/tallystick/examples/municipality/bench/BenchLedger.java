@@ -32,6 +32,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -144,8 +145,10 @@ public final class BenchLedger implements BenchTables.Origin {
         decide(calls);
     }
 
+    /** Without an amount, as sign-in grants a role. */
     private static GrantToGuest guest(String role, AccountId account, String scope) {
-        return new GrantToGuest(new Holder(role, account, scope), AccessContract.Terms.UNLIMITED);
+        return new GrantToGuest(
+                new Holder(role, account, scope), new AccessContract.Terms(Optional.empty(), Amount.ZERO));
     }
 
     /** Makes a call as an office, in an order of two made-up persons. */
