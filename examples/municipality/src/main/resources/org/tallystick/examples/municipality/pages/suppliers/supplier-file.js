@@ -18,7 +18,7 @@ import { particularsFacts } from '../parties/particulars.js';
 import { standingBadge } from './standing.js';
 import { t } from './texts.js';
 
-/** @typedef {{supplier: Supplier, warnings: {key: string, values: object}[], sameNumber: Supplier[]}} SupplierFile */
+/** @typedef {{supplier: Supplier, warnings: {key: string, values: Record<string, string>}[], sameNumber: Supplier[]}} SupplierFile */
 
 /**
  * @param {Record<string, string>} parameters
