@@ -35,7 +35,7 @@ final class SupplierIntake {
 
     Party register(RegisterSupplier wish, WriteRequest request) {
         AccountId key = request.caller();
-        Operation.require(request.staff().isEmpty(), "BothSides");
+        Operation.require(request.staff().isEmpty(), "StaffIsNoSupplier");
         Party party = SupplierDossier.partyOf(organisation.id(), key);
         SupplierDossier dossier =
                 new SupplierDossier(party, key, ParticularsInput.checked(wish.particulars()), Secrets.random());

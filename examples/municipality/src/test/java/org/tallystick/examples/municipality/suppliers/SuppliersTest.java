@@ -100,7 +100,7 @@ class SuppliersTest {
         town.refuses("WrongIban", key, new RegisterSupplier(withIban("NL91ABNA0417164301")));
         town.refuses("WrongKvk", key, new RegisterSupplier(with("1234567", "", OTHER_IBAN)));
         town.refuses("WrongVatNumber", key, new RegisterSupplier(with("12345678", "NL1B01", OTHER_IBAN)));
-        town.refuses("BothSides", town.budgetHolder(0), new RegisterSupplier(FIRST));
+        town.refuses("StaffIsNoSupplier", town.budgetHolder(0), new RegisterSupplier(FIRST));
         town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
         gardener.admitted();
         town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));

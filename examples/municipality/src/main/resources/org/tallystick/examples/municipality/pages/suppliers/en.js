@@ -104,6 +104,7 @@ export default {
   'note.suppliers.sameNumber': '{other} has the same number.',
   'note.suppliers.sameIban': '{other} has the same IBAN.',
   'note.suppliers.similarName': 'Another supplier has nearly this name: {other}.',
+  'reason.StaffIsNoSupplier': 'A member of staff cannot register as a supplier.',
   'reason.SupplierKnown': 'You are registered already. Load the page again.',
   'reason.SuppliersFull': 'Too many registrations are waiting. Call your client, and try again later.',
   'reason.SupplierChangeWaits': 'Another change waits for approval. Ask your client to decide on that first.',

@@ -1,7 +1,7 @@
 export default {
   'entrance.title': 'Voor leveranciers',
   'entrance.lead':
-    'Werkt u voor {client}? Hier tekent u afspraken en geeft u uw werk op. Uw facturen maken dan zichzelf.',
+    'Werkt u voor {client}? Hier tekent u overeenkomsten en verklaart u uw werk. Uw facturen ontstaan dan vanzelf.',
   'entrance.yours': 'Uw aanmelding',
   'entrance.known': 'Ik ben al aangemeld',
   'entrance.new': 'Ik ben nieuw',
@@ -10,7 +10,7 @@ export default {
   'entrance.lost': 'Ik ben de code kwijt',
   'entrance.lostStop': 'Kan een ander de code hebben? Bel nu uw opdrachtgever. Die blokkeert de code meteen.',
   'entrance.lostAgain':
-    'Meld u opnieuw aan met hetzelfde nummer en bel uw opdrachtgever. U houdt uw afspraken en facturen.',
+    'Meld u opnieuw aan met hetzelfde nummer en bel uw opdrachtgever. U houdt uw overeenkomsten en facturen.',
   'entrance.privacy': 'Uw opdrachtgever bewaart deze gegevens voor uw facturen. Ze komen niet in het grootboek.',
   'entrance.keepCode':
     'Houd deze code geheim. U komt er op elk apparaat mee binnen en tekent ermee. Wij kennen de code niet.',
@@ -109,6 +109,7 @@ export default {
   'note.suppliers.sameNumber': '{other} heeft hetzelfde nummer.',
   'note.suppliers.sameIban': '{other} heeft hetzelfde IBAN.',
   'note.suppliers.similarName': 'Een andere leverancier heeft bijna deze naam: {other}.',
+  'reason.StaffIsNoSupplier': 'Een medewerker kan zich niet als leverancier aanmelden.',
   'reason.SupplierKnown': 'U bent al aangemeld. Laad de pagina opnieuw.',
   'reason.SuppliersFull': 'Er wachten te veel aanmeldingen. Bel uw opdrachtgever en probeer het later opnieuw.',
   'reason.SupplierChangeWaits':

@@ -1,0 +1,195 @@
+package org.tallystick.examples.municipality.suppliers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkList;
+import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ListAgreements;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ShowAgreement;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.DownloadInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ProveInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowInvoice;
+import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowYearEnd;
+import org.tallystick.examples.municipality.invoices.Invoices;
+import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
+import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.examples.municipality.parties.PartiesPart.ListParties;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
+import org.tallystick.examples.municipality.work.BenchWork;
+import org.tallystick.examples.municipality.work.WorkOperations.DecideStatements;
+import org.tallystick.examples.municipality.work.WorkOperations.DraftCredit;
+import org.tallystick.examples.municipality.work.WorkOperations.DraftMilestone;
+import org.tallystick.examples.municipality.work.WorkOperations.DraftTyped;
+import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
+import org.tallystick.examples.municipality.work.WorkOperations.PrepareStatements;
+import org.tallystick.examples.municipality.work.WorkOperations.ProveStatement;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkForm;
+import org.tallystick.examples.municipality.work.WorkViews.WorkBatch;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** An outside supplier bills through the operations of the other packages, and sees nothing of another party there. */
+class SupplierSightTest {
+    private static final String NAME = "Tuinwerk Jansen";
+    private static final YearMonth PERIOD = BenchWork.FEBRUARY;
+    private static final ListInvoices INVOICES = new ListInvoices(Optional.empty(), Optional.empty(), false);
+
+    private final BenchRegion region = new BenchRegion();
+    private final BenchOrganisation town = BenchTerms.member(region, "town");
+    private final BenchSupplier gardener =
+            BenchSupplier.registered(region, town, NAME).admitted();
+    private final Hash agreement = agree();
+
+    private Hash agree() {
+        OfferedTerms offer = BenchTerms.between(town.organisation().party(), gardener.party())
+                .rate("Gardener", 5_000)
+                .milestone("Hedge", 100_000)
+                .build();
+        BenchTerms.agree(offer, town);
+        BenchTerms.signAsSupplier(region, town, gardener.key(), offer);
+        return offer.agreement();
+    }
+
+    private DraftTyped tenHoursOf(String worker) {
+        return new DraftTyped(agreement, PERIOD, BenchWork.rows(worker + ";Gardener;;10"));
+    }
+
+    private PrepareStatements signed(AccountId key, WorkBatch batch) {
+        return new PrepareStatements(
+                batch.lines(),
+                region.sign(key, (number, end, submitter) -> new WorkList(batch.entries(), number, end, submitter)));
+    }
+
+    private DecideStatements verdict(AccountId key, WorkDecision decision, List<Hash> works) {
+        return new DecideStatements(
+                region.sign(
+                        key,
+                        (number, end, submitter) -> new WorkVerdict(
+                                decision, works, Amount.of(50_000), Optional.empty(), number, end, submitter)),
+                Optional.empty());
+    }
+
+    private List<Hash> state(BenchSupplier supplier, String worker) {
+        return supplier.call(signed(
+                supplier.key(), supplier.call(tenHoursOf(worker)).batches().get(0)));
+    }
+
+    private Hash bill(BenchSupplier supplier, String worker) {
+        List<Hash> works = state(supplier, worker);
+        town.call(town.manager(), verdict(town.manager(), WorkDecision.ACCEPT, works));
+        region.settle();
+        return works.get(0);
+    }
+
+    private String xmlOf(int number) {
+        byte[] xml = new Invoices(town.organisation()).xml(new InvoiceId(gardener.party(), 2027, number));
+        return new String(xml, StandardCharsets.UTF_8);
+    }
+
+    private static void assertAllRefused(BenchSupplier caller, Operation<?>... operations) {
+        for (Operation<?> operation : operations) {
+            assertThatThrownBy(
+                            () -> caller.call(operation),
+                            "%s",
+                            operation.getClass().getSimpleName())
+                    .isInstanceOf(OperationRejectedException.class);
+        }
+    }
+
+    @Test
+    void anotherSupplierOfTheSameClientSeesAndSignsNothingOfIt() {
+        Hash billed = bill(gardener, "Anna");
+        List<Hash> open = state(gardener, "Bram");
+        WorkBatch batch = gardener.call(tenHoursOf("Carla")).batches().get(0);
+        InvoiceId invoice = gardener.call(INVOICES).invoices().get(0).id();
+        BenchSupplier rival =
+                BenchSupplier.registered(region, town, "Hoveniers De Vries").admitted();
+
+        assertThat(rival.call(new ListAgreements())).isEmpty();
+        assertThat(rival.call(new ListWork(Optional.empty())).sums()).isEmpty();
+        assertThat(rival.call(INVOICES).invoices()).isEmpty();
+        assertThat(rival.call(new ListInvoices(Optional.empty(), Optional.of(agreement), false))
+                        .invoices())
+                .isEmpty();
+        assertThat(rival.call(new ShowYearEnd(Optional.empty())).agreements()).isEmpty();
+        Overview overview = rival.call(new ShowOverview(Optional.empty()));
+        assertThat(overview.agreements()).isEmpty();
+        assertThat(overview.budget()).isEmpty();
+        assertAllRefused(
+                rival,
+                new ListParties(),
+                new ShowAgreement(agreement, Optional.empty()),
+                new ShowAgreement(agreement, Optional.of(1)),
+                new ShowPeriod(agreement, PERIOD),
+                new ShowWorkForm(agreement),
+                tenHoursOf("Anna"),
+                new DraftMilestone(agreement, PERIOD, 0, ""),
+                new DraftCredit(billed, List.of("1"), "curious"),
+                new ProveStatement(billed),
+                signed(rival.key(), batch),
+                verdict(rival.key(), WorkDecision.WITHDRAW, open),
+                verdict(rival.key(), WorkDecision.ACCEPT, open),
+                new ShowInvoice(invoice),
+                new DownloadInvoice(invoice, Profile.PEPPOL),
+                new ProveInvoice(invoice, 0));
+    }
+
+    @Test
+    void aSupplierNeitherAcceptsItsOwnWorkNorSeesItsClientsBudget() {
+        List<Hash> open = state(gardener, "Anna");
+
+        assertAllRefused(gardener, verdict(gardener.key(), WorkDecision.ACCEPT, open));
+        assertThat(gardener.call(new ShowPeriod(agreement, PERIOD)).budgetLeft())
+                .isEmpty();
+        assertThat(gardener.call(new ShowOverview(Optional.empty())).budget()).isEmpty();
+    }
+
+    @Test
+    void aSuspendedSupplierReadsAndCannotSign() {
+        bill(gardener, "Anna");
+        WorkBatch batch = gardener.call(tenHoursOf("Bram")).batches().get(0);
+
+        town.call(town.manager(), new SuspendOutsider(gardener.party()));
+
+        town.refuses("SupplierSuspended", gardener.key(), signed(gardener.key(), batch));
+        assertThat(gardener.call(INVOICES).invoices()).hasSize(1);
+    }
+
+    @Test
+    void withANewCodeAndAccountTheNumbersGoOnAndAnOldInvoiceStaysTheSame() {
+        bill(gardener, "Anna");
+        String first = xmlOf(1);
+        Particulars old = SupplierDesk.particulars(NAME);
+        String iban = "NL91ABNA0417164300";
+        Particulars next = new Particulars(
+                NAME, old.street(), old.postcode(), old.city(), old.kind(), old.number(), old.vatNumber(), iban);
+        BenchSupplier again = BenchSupplier.registered(town, region.account("new code"), next);
+
+        town.carryOut(again.admission(Optional.of(gardener.party())));
+        bill(again, "Bram");
+
+        assertThat(xmlOf(1)).isEqualTo(first).contains(old.iban());
+        assertThat(xmlOf(2)).contains(iban);
+        town.refuses("NotAllowed", gardener.key(), INVOICES);
+    }
+}
