@@ -50,7 +50,7 @@ export default {
   'budget.explained':
     'Wat wij als opdrachtgever aan al het werk van een jaar mogen besteden, zonder btw. Daarboven wordt geen ' +
     'verklaring goedgekeurd.',
-  'budget.none': 'Er is nog geen budget. Een opdrachtnemer heeft er geen nodig.',
+  'budget.none': 'Er is nog geen budget. Een leverancier heeft er geen nodig.',
   'budget.year': 'Jaar',
   'budget.maximum': 'Budget',
   'budget.euros': 'Budget (€)',

@@ -1,0 +1,23 @@
+// What the approver of an order reads: the whole text, checked against the call that this browser has decoded.
+import { el, ensure, link, pathInRole, read } from '../kit/kit.js';
+import { defineCallSentences } from '../kit/oversight.js';
+import { hashOfTerms } from './commitment.js';
+import { checked, checkedText } from './contract-text.js';
+import { t } from './texts.js';
+
+defineCallSentences({
+  async 'agreement.ProposeTerms'({ agreement, version, terms }) {
+    const change = await read('ShowTerms', { agreement, version, terms });
+    return el('div', el('p', t('call.propose')), await checkedText(agreement, change, await hashOfTerms(terms)));
+  },
+  async 'agreement.SignTerms'({ agreement, version, hash }) {
+    const change = await read('ShowTerms', { agreement, version });
+    ensure(change.after.hash === hash, 'NoSuchProposal');
+    return el('div', el('p', t('call.sign')), await checkedText(agreement, change, hash));
+  },
+  async 'agreement.EndAgreement'({ agreement, lastDay }) {
+    const { shown, row } = await read('ShowAgreement', { id: agreement });
+    const { wording } = await checked(row && shown.after.version > row.version ? shown.before : shown.after);
+    return [t('call.notice', { lastDay }), ' ', link(pathInRole('agreement', { id: agreement }), wording.title)];
+  },
+});
