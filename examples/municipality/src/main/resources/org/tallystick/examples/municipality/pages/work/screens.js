@@ -1,8 +1,19 @@
-// The screens that this folder adds to a role.
+// The screens that this folder adds to a role. Staff and outside suppliers have the same.
 /** @import { Screen } from '../kit/router.js' */
+import { drawCredit } from './credit.js';
+import { drawStatements } from './list.js';
+import { drawNewStatement } from './new-statement.js';
+import { drawPeriod } from './period.js';
+import { read } from '../kit/kit.js';
+import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const contracts = {};
+export const contracts = {
+  statements: { tab: t('list.tab'), title: t('list.title'), draw: drawStatements, count: () => read('CountWork') },
+  period: { under: 'statements', title: t('period.title'), draw: drawPeriod },
+  'new-statement': { under: 'statements', title: t('new.title'), draw: drawNewStatement },
+  credit: { under: 'statements', title: t('credit.title'), draw: drawCredit },
+};
 
 /** @type {Record<string, Screen>} */
-export const supplier = {};
+export const supplier = contracts;

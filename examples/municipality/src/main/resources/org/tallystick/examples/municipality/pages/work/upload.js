@@ -1,0 +1,82 @@
+// Uploads the export of a time registration: choose the file, check its columns, and see what it gives.
+/** @import { Child } from '../../parts.js' */
+/** @import { Layout } from '../lists/columns.js' */
+/** @import { Place } from './preview.js' */
+/** @import { Rate } from './types.js' */
+import { buttons, disclosure, downloadCsv, el, ensure, explain, fileToBase64, fill, inputField, read, showStep } from '../kit/kit.js';
+import { columnsPart, sheetField } from '../lists/columns.js';
+import { formWithPreview } from './preview.js';
+import { t } from './texts.js';
+
+/** As `HoursFiles`. */
+const FIELDS = /** @type {const} */ (['worker', 'number', 'rate', 'day', 'quantity']);
+
+/**
+ * @param {Place} place
+ * @param {Rate[]} rates
+ * @param {string} firstDay of the period, within the agreement
+ * @returns {Child}
+ */
+export function uploadPart(place, rates, firstDay) {
+  const nextStep = el('div');
+  let latest = 0;
+
+  /**
+   * @param {Blob | undefined} file
+   * @param {number} [sheet]
+   */
+  async function inspect(file, sheet) {
+    const turn = ++latest;
+    fill(nextStep);
+    const step = file && (await columnsStep(place, file, sheet, (chosen) => inspect(file, chosen)).catch(explain));
+    if (turn === latest) {
+      showStep(nextStep, step);
+    }
+  }
+
+  const field = inputField(t('upload.file'), 'file', {
+    type: 'file',
+    accept: '.csv,.txt,.xlsx',
+    onchange: (/** @type {Event} */ { target }) => inspect(/** @type {HTMLInputElement} */ (target).files?.[0]),
+  });
+  const saveExample = () => downloadCsv(`${t('upload.exampleName')}-${place.period}`, exampleRows(rates, firstDay));
+  return [el('p', t('upload.explained')), field, buttons({ label: t('upload.example'), run: saveExample }), nextStep];
+}
+
+/**
+ * A file that this agreement and period accept.
+ * @param {Rate[]} rates
+ * @param {string} day
+ */
+function exampleRows(rates, day) {
+  const [first, second = first] = rates;
+  return [
+    [t('column.worker'), t('column.rate'), t('upload.date'), t('upload.hours')],
+    ['Anna de Vries', first.name, day, first.unit === 'HOUR' ? '7:30' : 1],
+    ['Bram Jansen', second.name, '', second.unit === 'HOUR' ? 12.5 : 1],
+  ];
+}
+
+/**
+ * The columns stay folded while those that are needed have been recognised.
+ * @param {Place} place
+ * @param {Blob} file
+ * @param {number | undefined} sheet
+ * @param {(sheet: number) => void} chooseSheet
+ */
+async function columnsStep(place, file, sheet, chooseSheet) {
+  const content = await fileToBase64(file);
+  /** @type {Layout} */
+  const layout = await read('InspectHours', { file: content, sheet });
+  const wanted = FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: key === 'worker' }));
+  const columns = columnsPart(layout, wanted);
+  const hasColumns = () => layout.required.every((key) => columns.mapping().sources[key]?.length);
+  const choice = disclosure(t('upload.columns'), columns.element);
+  choice.open = !hasColumns() || !layout.mapping.sources.day;
+  const ask = () => {
+    ensure(hasColumns(), 'HoursColumnsNeeded');
+    const upload = { content, sheet: layout.sheet, mapping: columns.mapping() };
+    return { operation: 'DraftUploaded', fields: { ...place, file: upload }, place };
+  };
+  return [sheetField(layout, chooseSheet), formWithPreview(choice, ask)];
+}
