@@ -3,18 +3,7 @@
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Layout } from '../lists/columns.js' */
 import { listSchemes } from '../common/town.js';
-import {
-  buttons,
-  card,
-  el,
-  explain,
-  fileToBase64,
-  fill,
-  form,
-  inputField,
-  read,
-  showStep,
-} from '../kit/kit.js';
+import { buttons, card, el, explain, fileToBase64, fill, form, inputField, read, showStep } from '../kit/kit.js';
 import { columnsPart, sheetField } from '../lists/columns.js';
 import { schemeBoxes, tickedSchemes, writePatiently } from './parts.js';
 import { previewCard } from './preview.js';

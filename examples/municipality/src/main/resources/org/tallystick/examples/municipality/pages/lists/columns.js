@@ -37,7 +37,8 @@ export function columnsPart({ lines, mapping: suggested, required }, wanted) {
   return {
     element: [el('p', t('columns.explained')), heading, fields],
     mapping: () => structuredClone(mapping),
-    complaintAbout: (key) => note('bad', t('columns.missing', { field: wanted.find((field) => field.key === key)?.label ?? key })),
+    complaintAbout: (key) =>
+      note('bad', t('columns.missing', { field: wanted.find((field) => field.key === key)?.label ?? key })),
   };
 }
 

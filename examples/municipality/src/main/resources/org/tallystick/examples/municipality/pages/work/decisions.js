@@ -39,7 +39,11 @@ export async function decide(decision, works, dispute) {
       total: String(sum(some.map(({ row }) => row.amount))),
       objection: dispute && { ground: dispute.ground, note: sealed?.commitment },
     };
-    await signAndWrite('DecideStatements', { contract: 'agreement', statement: 'WorkVerdict', fields }, { note: sealed?.note });
+    await signAndWrite(
+      'DecideStatements',
+      { contract: 'agreement', statement: 'WorkVerdict', fields },
+      { note: sealed?.note },
+    );
   }
   await redraw(t(`done.${decision}`));
 }

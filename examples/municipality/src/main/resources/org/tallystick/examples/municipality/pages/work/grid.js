@@ -31,7 +31,9 @@ export function hoursGrid(rates, given) {
       inputField(t('column.quantity'), `quantity${place}`, { value: quantity, required, maxlength: MAX_QUANTITY }),
     ];
     const label = t('grid.row', { number: place + 1 });
-    grid.append(el('div', { role: 'group', 'aria-label': label }, el('span.soft', { 'aria-hidden': 'true' }, place + 1), fields));
+    grid.append(
+      el('div', { role: 'group', 'aria-label': label }, el('span.soft', { 'aria-hidden': 'true' }, place + 1), fields),
+    );
   }
 
   function addAndFocus() {

@@ -1,7 +1,21 @@
 // What waits for the reader, and all periods that have statements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Heading, State } from './types.js' */
-import { card, dataTable, el, formatMoney, lines, link, linkButton, moneyColumn, pathInRole, read, row, spread, sum } from '../kit/kit.js';
+import {
+  card,
+  dataTable,
+  el,
+  formatMoney,
+  lines,
+  link,
+  linkButton,
+  moneyColumn,
+  pathInRole,
+  read,
+  row,
+  spread,
+  sum,
+} from '../kit/kit.js';
 import { t } from './texts.js';
 import { counts, otherParty, periodName, periodPath, stateBadge } from './words.js';
 
@@ -79,8 +93,17 @@ function periodsTable(sums, headings) {
         value: ({ heading }) => heading.title,
         show: ({ heading }) => [heading.title, el('small', otherParty(heading))],
       },
-      { title: t('list.tab'), show: ({ parts }) => el('div.states', parts.map(({ state, count }) => stateBadge(state, count))) },
-      moneyColumn(t('list.amount'), ({ parts }) => sum(parts.filter(({ state }) => counts(state)).map(({ cents }) => cents))),
+      {
+        title: t('list.tab'),
+        show: ({ parts }) =>
+          el(
+            'div.states',
+            parts.map(({ state, count }) => stateBadge(state, count)),
+          ),
+      },
+      moneyColumn(t('list.amount'), (/** @type {{parts: Sum[]}} */ { parts }) =>
+        sum(parts.filter(({ state }) => counts(state)).map(({ cents }) => cents)),
+      ),
     ],
   });
 }

@@ -2,7 +2,19 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Place } from './preview.js' */
 /** @import { Heading, Period, Rate, Work } from './types.js' */
-import { card, el, formatMoney, inputField, lines, link, note, pathInRole, read, redraw, selectField } from '../kit/kit.js';
+import {
+  card,
+  el,
+  formatMoney,
+  inputField,
+  lines,
+  link,
+  note,
+  pathInRole,
+  read,
+  redraw,
+  selectField,
+} from '../kit/kit.js';
 import { hoursGrid } from './grid.js';
 import { formWithPreview } from './preview.js';
 import { t } from './texts.js';
@@ -37,11 +49,17 @@ export async function drawNewStatement({ agreement, period: asked, correct }) {
   const isMilestone = earlier?.items[0].priced.item.kind === 'MILESTONE';
   const firstDay = [`${period}-01`, basis.firstDay].sort()[1];
   return [
-    card(heading.title, el('p', otherParty(heading), ' · ', t('new.left', { left })), periodField(heading, periods, period)),
+    card(
+      heading.title,
+      el('p', otherParty(heading), ' · ', t('new.left', { left })),
+      periodField(heading, periods, period),
+    ),
     earlier && note('warn', t('new.corrects'), earlier.note && el('p', el('q', earlier.note))),
     rates.length > 0 && !isMilestone && card(t('new.type'), typingPart(place, rates, earlier)),
     rates.length > 0 && !isMilestone && card(t('new.upload'), uploadPart(place, rates, firstDay)),
-    milestones.length > 0 && (!earlier || isMilestone) && card(t('new.milestone'), milestonePart(place, basis, earlier)),
+    milestones.length > 0 &&
+      (!earlier || isMilestone) &&
+      card(t('new.milestone'), milestonePart(place, basis, earlier)),
   ];
 }
 
@@ -68,7 +86,10 @@ function periodField({ agreement, cycle }, periods, chosen) {
   const names = Object.fromEntries(periods.map((period) => [period, periodName(period, cycle)]));
   const field = selectField(t('new.period'), 'period', names, chosen);
   field.addEventListener('change', ({ target }) => {
-    redraw(undefined, pathInRole('new-statement', { agreement, period: /** @type {HTMLSelectElement} */ (target).value }));
+    redraw(
+      undefined,
+      pathInRole('new-statement', { agreement, period: /** @type {HTMLSelectElement} */ (target).value }),
+    );
   });
   return field;
 }
@@ -81,7 +102,12 @@ function periodField({ agreement, cycle }, periods, chosen) {
 function typingPart(place, rates, earlier) {
   const given = (earlier?.sheet?.lines ?? []).map(({ rate, day = '', parts }) => {
     const item = earlier?.items.find(({ priced }) => priced.item.index === rate);
-    return { worker: earlier?.sheet?.worker ?? '', rate: item?.name ?? '', day, quantity: typedQuantity(parts, item?.unit) };
+    return {
+      worker: earlier?.sheet?.worker ?? '',
+      rate: item?.name ?? '',
+      day,
+      quantity: typedQuantity(parts, item?.unit),
+    };
   });
   const grid = hoursGrid(rates, given);
   return formWithPreview([el('p', t('new.explained')), grid.element], (values) => ({

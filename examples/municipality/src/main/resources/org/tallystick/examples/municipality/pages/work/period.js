@@ -2,7 +2,22 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Codes, Period, Work } from './types.js' */
 import {
-  buttons, card, checkbox, el, facts, fill, formatMoney, keyFigures, lines, link, linkButton, note, pathInRole, read, row, sum,
+  buttons,
+  card,
+  checkbox,
+  el,
+  facts,
+  fill,
+  formatMoney,
+  keyFigures,
+  lines,
+  link,
+  linkButton,
+  note,
+  pathInRole,
+  read,
+  row,
+  sum,
 } from '../kit/kit.js';
 import { decide, disputePart, withdrawalPart } from './decisions.js';
 import { statementPart } from './statement.js';
@@ -21,7 +36,8 @@ export async function drawPeriod({ agreement, period }) {
   const signable = works.filter(({ decisions }) => decisions.includes(decision));
   const ticked = new Set(signable.filter(({ warnings }) => warnings.length === 0));
   const summary = el('p', { role: 'status' });
-  const summarise = () => fill(summary, t('sign.summary', { count: ticked.size, total: sum([...ticked].map(signedCents)) }));
+  const summarise = () =>
+    fill(summary, t('sign.summary', { count: ticked.size, total: sum([...ticked].map(signedCents)) }));
 
   /** @param {Work} work */
   function titleOf(work) {
@@ -31,15 +47,28 @@ export async function drawPeriod({ agreement, period }) {
       summarise();
     };
     const name = workName(work, works);
-    return signable.includes(work) ? checkbox(name, `work${works.indexOf(work)}`, { checked: ticked.has(work), onchange }) : el('b', name);
+    return signable.includes(work)
+      ? checkbox(name, `work${works.indexOf(work)}`, { checked: ticked.has(work), onchange })
+      : el('b', name);
   }
 
   summarise();
-  const ordered = [...works].sort((first, second) => rank(first) - rank(second) || workName(first, works).localeCompare(workName(second, works)));
+  const ordered = [...works].sort(
+    (first, second) => rank(first) - rank(second) || workName(first, works).localeCompare(workName(second, works)),
+  );
   return [
     headCard(view, period),
     view.isStopped && note('warn', t('period.stopped')),
-    el('div.statements', card(t('list.tab'), lines(ordered.map((work) => statementPart(work, view, titleOf(work))), t('period.empty')))),
+    el(
+      'div.statements',
+      card(
+        t('list.tab'),
+        lines(
+          ordered.map((work) => statementPart(work, view, titleOf(work))),
+          t('period.empty'),
+        ),
+      ),
+    ),
     signable.length > 0 &&
       card(
         t('sign.title'),

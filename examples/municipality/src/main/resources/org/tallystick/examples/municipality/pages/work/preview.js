@@ -2,8 +2,23 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Draft, Remark, Weight } from './types.js' */
 import {
-  badge, confirmation, dataTable, disclosure, el, fill, form, formatMoney, lines, link, note, read, redraw, showStep,
-  signAndWrite, spread, sum,
+  badge,
+  confirmation,
+  dataTable,
+  disclosure,
+  el,
+  fill,
+  form,
+  formatMoney,
+  lines,
+  link,
+  note,
+  read,
+  redraw,
+  showStep,
+  signAndWrite,
+  spread,
+  sum,
 } from '../kit/kit.js';
 import { t } from './texts.js';
 import { daysTable, itemLines, periodPath, remarkText } from './words.js';
@@ -63,11 +78,16 @@ function previewCard({ works, batches, remarks }, place, isCredit) {
     el('h3', t('preview.title')),
     isBlocked && note('bad', t('preview.blocked')),
     remarks.length > 0 && remarksTable(remarks),
-    !isBlocked && count === 0 && note('warn', t('preview.nothingNew'), ' ', link(periodPath(place), t('preview.seePeriod'))),
+    !isBlocked &&
+      count === 0 &&
+      note('warn', t('preview.nothingNew'), ' ', link(periodPath(place), t('preview.seePeriod'))),
     !isBlocked &&
       count > 0 && [
         el('div.statements', lines(works.map(draftedPart))),
-        form([el('p', el('b', summary)), needsLook && confirmation(t('preview.sure'))], { label: t('preview.sign'), run: sign }),
+        form([el('p', el('b', summary)), needsLook && confirmation(t('preview.sure'))], {
+          label: t('preview.sign'),
+          run: sign,
+        }),
       ],
   ];
 }
@@ -76,7 +96,10 @@ function previewCard({ works, batches, remarks }, place, isCredit) {
 function draftedPart({ sheet, items, cents, isCorrection }) {
   const days = daysTable(sheet, items);
   return [
-    spread([el('b', sheet.worker || items[0].name), isCorrection && badge('warn', t('preview.correction'))], el('b', formatMoney(cents))),
+    spread(
+      [el('b', sheet.worker || items[0].name), isCorrection && badge('warn', t('preview.correction'))],
+      el('b', formatMoney(cents)),
+    ),
     itemLines(items),
     sheet.remark && el('p', el('q', sheet.remark)),
     days && el('div.more', disclosure(t('preview.days'), days)),

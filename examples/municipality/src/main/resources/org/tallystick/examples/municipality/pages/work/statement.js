@@ -3,8 +3,26 @@
 /** @import { Period, Signoff, Work } from './types.js' */
 import { invoicePath, printedNumber } from '../invoices/paths.js';
 import {
-  buttons, confirmation, disclosure, download, el, facts, form, formatMoment, formatMoney, fromBase64, link, linkButton, note,
-  pathInRole, read, row, saveAndRedraw, spread, sum, textArea,
+  buttons,
+  confirmation,
+  disclosure,
+  download,
+  el,
+  facts,
+  form,
+  formatMoment,
+  formatMoney,
+  fromBase64,
+  link,
+  linkButton,
+  note,
+  pathInRole,
+  read,
+  row,
+  saveAndRedraw,
+  spread,
+  sum,
+  textArea,
 } from '../kit/kit.js';
 import { disputePart, withdrawalPart } from './decisions.js';
 import { t } from './texts.js';
@@ -29,13 +47,22 @@ export function statementPart(work, view, title) {
     invoice &&
       el(
         'p',
-        link(invoicePath(invoice), t(work.row.entry.credits ? 'work.creditNote' : 'work.invoice', { number: printedNumber(invoice) })),
+        link(
+          invoicePath(invoice),
+          t(work.row.entry.credits ? 'work.creditNote' : 'work.invoice', { number: printedNumber(invoice) }),
+        ),
         creditedCents > 0 && ` · ${t('work.credited', { cents: creditedCents })}`,
       ),
     attention(work, view),
     el(
       'div.more',
-      disclosure(t('work.more'), work.sheet && daysTable(work.sheet, work.items), history(work), proofPart(work), erasurePart(work, view)),
+      disclosure(
+        t('work.more'),
+        work.sheet && daysTable(work.sheet, work.items),
+        history(work),
+        proofPart(work),
+        erasurePart(work, view),
+      ),
       work.decisions.includes('DISPUTE') && disputePart([work]),
       work.decisions.includes('WITHDRAW') && withdrawalPart([work]),
       state === 'BILLED' && !work.row.entry.credits && creditedCents < work.row.amount && creditPart(work, view),
@@ -114,11 +141,17 @@ function proofPart({ id, row: { trail } }) {
  */
 function creditPart({ id, row: { entry } }, { heading, mandate }) {
   if (heading.isSupplier) {
-    return link(pathInRole('credit', { agreement: entry.agreement, period: entry.period, work: id }), t('credit.begin'));
+    return link(
+      pathInRole('credit', { agreement: entry.agreement, period: entry.period, work: id }),
+      t('credit.begin'),
+    );
   }
   /** @param {Record<string, string>} values */
   const run = ({ reason }) => saveAndRedraw('AskForCredit', { work: id, reason }, t('wish.sent'));
-  return mandate > 0 && disclosure(t('wish.title'), form(textArea(t('wish.reason'), 'reason'), { label: t('wish.send'), run }));
+  return (
+    mandate > 0 &&
+    disclosure(t('wish.title'), form(textArea(t('wish.reason'), 'reason'), { label: t('wish.send'), run }))
+  );
 }
 
 /**

@@ -3,7 +3,19 @@
 /** @import { Layout } from '../lists/columns.js' */
 /** @import { Place } from './preview.js' */
 /** @import { Rate } from './types.js' */
-import { buttons, disclosure, downloadCsv, el, ensure, explain, fileToBase64, fill, inputField, read, showStep } from '../kit/kit.js';
+import {
+  buttons,
+  disclosure,
+  downloadCsv,
+  el,
+  ensure,
+  explain,
+  fileToBase64,
+  fill,
+  inputField,
+  read,
+  showStep,
+} from '../kit/kit.js';
 import { columnsPart, sheetField } from '../lists/columns.js';
 import { formWithPreview } from './preview.js';
 import { t } from './texts.js';

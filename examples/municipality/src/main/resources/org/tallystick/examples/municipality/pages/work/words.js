@@ -10,7 +10,14 @@ const PARTS_A_MINUTE = 60;
 const MONTHS_A_QUARTER = 3;
 
 /** @type {Partial<Record<State, string>>} the others are open */
-const TONES = { ACCEPTED: 'good', BILLED: 'good', DISPUTED: 'bad', OUTDATED: 'bad', CORRECTED: 'past', WITHDRAWN: 'past' };
+const TONES = {
+  ACCEPTED: 'good',
+  BILLED: 'good',
+  DISPUTED: 'bad',
+  OUTDATED: 'bad',
+  CORRECTED: 'past',
+  WITHDRAWN: 'past',
+};
 
 /**
  * @param {string} period its first month, such as "2027-04"
@@ -116,7 +123,11 @@ export function daysTable({ worker, lines }, items) {
       columns: [
         { title: t('column.day'), show: ({ day }) => (day ? formatDay(day) : t('lines.total')) },
         { title: t('column.rate'), show: ({ rate }) => itemOf(rate)?.name },
-        { title: t('column.quantity'), numeric: true, show: ({ rate, parts }) => typedQuantity(parts, itemOf(rate)?.unit) },
+        {
+          title: t('column.quantity'),
+          numeric: true,
+          show: ({ rate, parts }) => typedQuantity(parts, itemOf(rate)?.unit),
+        },
       ],
     })
   );
