@@ -68,7 +68,8 @@ class RegionStatementsIT extends TownBrowser {
         TermsDesk.publish(client);
         TermsDesk.publish(supplier);
         TermsDesk.budget(client, day.getYear(), 100 * MAXIMUM);
-        TermsBuilder terms = new TermsBuilder(TermsDesk.partyOf(client), TermsDesk.partyOf(supplier), period.atDay(1), day.plusYears(1))
+        TermsBuilder terms = new TermsBuilder(
+                        TermsDesk.partyOf(client), TermsDesk.partyOf(supplier), period.atDay(1), day.plusYears(1))
                 .words("Hulp bij vergunningen", "")
                 .rate("Adviseur", 8_750)
                 .rate("Toezichthouder", 6_400)
@@ -120,7 +121,9 @@ class RegionStatementsIT extends TownBrowser {
         page.waitForDownload(() -> press(page, "Download het bewijs.*")).saveAs(file);
         StringWriter said = new StringWriter();
         String genesis = town.home(MadeUpTown.TOWN).resolve("genesis.json").toString();
-        assertThat(Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis)).as("%s", said).isZero();
+        assertThat(Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis))
+                .as("%s", said)
+                .isZero();
         assertThat(said.toString()).contains("QUANTITY").doesNotContain("Anna");
     }
 

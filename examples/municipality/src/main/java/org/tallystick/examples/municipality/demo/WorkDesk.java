@@ -36,8 +36,8 @@ import org.tallystick.examples.municipality.work.WorkOperations.DraftTyped;
 import org.tallystick.examples.municipality.work.WorkOperations.DraftUploaded;
 import org.tallystick.examples.municipality.work.WorkOperations.HoursFile;
 import org.tallystick.examples.municipality.work.WorkOperations.PrepareStatements;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkForm;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.work.WorkViews.DraftedWork;
 import org.tallystick.examples.municipality.work.WorkViews.ShownWork;
@@ -165,7 +165,7 @@ public final class WorkDesk {
 
     /** The statements and credits of a period that a person sees. */
     public static List<ShownWork> show(ApplicationClient person, Hash agreement, YearMonth period) {
-        return person.call(new ShowPeriod(agreement, period)).works();
+        return person.call(new ShowWorkPeriod(agreement, period)).works();
     }
 
     /** Returns when the node of a person shows none of some statements in a state, such as {@code APPROVED}. */
@@ -179,7 +179,7 @@ public final class WorkDesk {
     private static List<WorkRow> rowsOf(ApplicationClient person, List<DeskStatement> works) {
         Set<Hash> ids = works.stream().map(DeskStatement::id).collect(Collectors.toSet());
         return works.stream()
-                .map(work -> new ShowPeriod(work.agreement(), work.period()))
+                .map(work -> new ShowWorkPeriod(work.agreement(), work.period()))
                 .distinct()
                 .flatMap(period -> person.call(period).works().stream())
                 .filter(work -> ids.contains(work.id()))

@@ -17,13 +17,13 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkRows.StatedWork;
 import org.tallystick.examples.municipality.work.WorkViews.PeriodSum;
-import org.tallystick.examples.municipality.work.WorkViews.PeriodView;
 import org.tallystick.examples.municipality.work.WorkViews.WorkForm;
 import org.tallystick.examples.municipality.work.WorkViews.WorkHeading;
 import org.tallystick.examples.municipality.work.WorkViews.WorkIndex;
+import org.tallystick.examples.municipality.work.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 
 /** Puts together what the screens for statements show. A party sees only its own. */
@@ -102,7 +102,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
                 rows.agreement(agreement).left().units());
     }
 
-    PeriodView period(ShowPeriod asked, Request request) {
+    WorkPeriodView period(ShowWorkPeriod asked, Request request) {
         WorkSigner signer = WorkSigner.of(organisation, request);
         Party party = signer.party();
         int version = versionOf(party, asked.agreement()).orElseThrow(() -> Operation.refusal("NoAgreement"));
@@ -114,7 +114,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
                 party.name(),
                 party.name());
         boolean isClient = agreed.terms().client().equals(party);
-        return new PeriodView(
+        return new WorkPeriodView(
                 heading(party, asked.agreement()).orElseThrow(),
                 agreed.wording().client(),
                 agreed.wording().supplier(),

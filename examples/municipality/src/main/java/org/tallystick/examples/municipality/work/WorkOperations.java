@@ -11,10 +11,10 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
-import org.tallystick.examples.municipality.work.WorkViews.PeriodView;
 import org.tallystick.examples.municipality.work.WorkViews.WorkDraft;
 import org.tallystick.examples.municipality.work.WorkViews.WorkForm;
 import org.tallystick.examples.municipality.work.WorkViews.WorkIndex;
+import org.tallystick.examples.municipality.work.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -30,7 +30,7 @@ public final class WorkOperations {
     public record CountWork() implements Operation.Read<Integer> {}
 
     /** Shows the statements and credits of one period, with their lines. */
-    public record ShowPeriod(Hash agreement, YearMonth period) implements Operation.Read<PeriodView> {}
+    public record ShowWorkPeriod(Hash agreement, YearMonth period) implements Operation.Read<WorkPeriodView> {}
 
     /** Gives the supplier what a new statement is made from. */
     public record ShowWorkForm(Hash agreement) implements Operation.Read<WorkForm> {}

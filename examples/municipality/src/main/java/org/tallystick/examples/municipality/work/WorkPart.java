@@ -16,8 +16,8 @@ import org.tallystick.examples.municipality.work.WorkOperations.InspectHours;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.work.WorkOperations.PrepareStatements;
 import org.tallystick.examples.municipality.work.WorkOperations.ProveStatement;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkForm;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkViews.WorkTask;
 
 /** Statements of work, and credits. */
@@ -53,7 +53,7 @@ public final class WorkPart {
                 readers,
                 (count, request) ->
                         waiting.of(request).stream().mapToInt(WorkTask::count).sum());
-        application.read(ShowPeriod.class, readers, views::period);
+        application.read(ShowWorkPeriod.class, readers, views::period);
         application.read(
                 ShowWorkForm.class,
                 readers,

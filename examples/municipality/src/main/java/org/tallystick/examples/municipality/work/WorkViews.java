@@ -125,7 +125,7 @@ public final class WorkViews {
      * @param mandate the most that the caller signs in one statement
      * @param isStopped whether the contract is stopped, so that the term of silence stands still
      */
-    public record PeriodView(
+    public record WorkPeriodView(
             WorkHeading heading,
             Codes clientCodes,
             Codes supplierCodes,

@@ -40,8 +40,8 @@ import org.tallystick.examples.municipality.work.WorkOperations.DraftTyped;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.work.WorkOperations.PrepareStatements;
 import org.tallystick.examples.municipality.work.WorkOperations.ProveStatement;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkForm;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkViews.WorkBatch;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
@@ -140,7 +140,7 @@ class SupplierSightTest {
                 new ListParties(),
                 new ShowAgreement(agreement, Optional.empty()),
                 new ShowAgreement(agreement, Optional.of(1)),
-                new ShowPeriod(agreement, PERIOD),
+                new ShowWorkPeriod(agreement, PERIOD),
                 new ShowWorkForm(agreement),
                 tenHoursOf("Anna"),
                 new DraftMilestone(agreement, PERIOD, 0, ""),
@@ -159,7 +159,7 @@ class SupplierSightTest {
         List<Hash> open = state(gardener, "Anna");
 
         assertAllRefused(gardener, verdict(gardener.key(), WorkDecision.ACCEPT, open));
-        assertThat(gardener.call(new ShowPeriod(agreement, PERIOD)).budgetLeft())
+        assertThat(gardener.call(new ShowWorkPeriod(agreement, PERIOD)).budgetLeft())
                 .isEmpty();
         assertThat(gardener.call(new ShowOverview(Optional.empty())).budget()).isEmpty();
     }

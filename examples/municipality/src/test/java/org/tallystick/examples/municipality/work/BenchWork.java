@@ -31,12 +31,12 @@ import org.tallystick.examples.municipality.work.WorkOperations.DecideStatements
 import org.tallystick.examples.municipality.work.WorkOperations.DraftTyped;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.work.WorkOperations.PrepareStatements;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.TypedLine;
-import org.tallystick.examples.municipality.work.WorkViews.PeriodView;
 import org.tallystick.examples.municipality.work.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.work.WorkViews.WorkBatch;
 import org.tallystick.examples.municipality.work.WorkViews.WorkDraft;
+import org.tallystick.examples.municipality.work.WorkViews.WorkPeriodView;
 import org.tallystick.examples.municipality.work.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.work.WorkViews.WorkTask;
 import org.tallystick.model.AccountId;
@@ -174,8 +174,8 @@ public final class BenchWork {
         return works.stream().map(id -> row(id).state()).toList();
     }
 
-    PeriodView period(BenchOrganisation at, AccountId person) {
-        return at.call(person, new ShowPeriod(agreement, FEBRUARY));
+    WorkPeriodView period(BenchOrganisation at, AccountId person) {
+        return at.call(person, new ShowWorkPeriod(agreement, FEBRUARY));
     }
 
     /** A statement as the manager of one side sees it. */

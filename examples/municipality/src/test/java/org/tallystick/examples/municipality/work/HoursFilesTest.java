@@ -18,19 +18,24 @@ class HoursFilesTest {
 
     @Test
     void findsTheColumnsBelowATitleAndJoinsTheName() throws IOException {
-        String csv = "Export week 5;;;;;\nDatum;Voornaam;Tussenvoegsel;Achternaam;Functie;Uren\n1-2-2027;Anna;de;Vries;Adviser;7,5\n";
-        assertThat(HoursFiles.read(file(csv)).rows()).containsExactly(new TypedLine(3, "Anna de Vries", "Adviser", "1-2-2027", "7,5"));
+        String csv =
+                "Export week 5;;;;;\nDatum;Voornaam;Tussenvoegsel;Achternaam;Functie;Uren\n1-2-2027;Anna;de;Vries;Adviser;7,5\n";
+        assertThat(HoursFiles.read(file(csv)).rows())
+                .containsExactly(new TypedLine(3, "Anna de Vries", "Adviser", "1-2-2027", "7,5"));
     }
 
     @Test
     void keepsNamesakesApartByTheirNumbers() throws IOException {
         String csv = "Naam,Personeelsnummer,Uren\nJan Smit,11,8\nJan Smit,12,6\nEva Mol,13,4\n";
-        assertThat(HoursFiles.read(file(csv)).rows()).extracting(TypedLine::worker).containsExactly("Jan Smit (11)", "Jan Smit (12)", "Eva Mol");
+        assertThat(HoursFiles.read(file(csv)).rows())
+                .extracting(TypedLine::worker)
+                .containsExactly("Jan Smit (11)", "Jan Smit (12)", "Eva Mol");
     }
 
     @Test
     void namesWhatIsWrongWithTheFile() {
-        assertThatThrownBy(() -> HoursFiles.read(file("Naam;Datum\nAnna;1-2-2027\n"))).hasMessage("MissingColumn");
+        assertThatThrownBy(() -> HoursFiles.read(file("Naam;Datum\nAnna;1-2-2027\n")))
+                .hasMessage("MissingColumn");
         assertThatThrownBy(() -> HoursFiles.read(file("%PDF-1.7\n"))).hasMessage("ListPDF");
     }
 }

@@ -17,16 +17,17 @@ import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.work.WorkOperations.ProveStatement;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
 import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkForm;
-import org.tallystick.examples.municipality.work.WorkViews.PeriodView;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.work.WorkViews.WorkBar;
 import org.tallystick.examples.municipality.work.WorkViews.WorkForm;
+import org.tallystick.examples.municipality.work.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 
 class PeriodViewsTest {
-    private final BenchWork work = new BenchWork(terms -> terms.maximum(2_000_000).mandates(2_000_000, 100_000).silence(14, 2_000_000));
+    private final BenchWork work = new BenchWork(
+            terms -> terms.maximum(2_000_000).mandates(2_000_000, 100_000).silence(14, 2_000_000));
     private final BenchOrganisation town = work.client;
     private final BenchOrganisation village = work.supplier;
 
@@ -37,7 +38,7 @@ class PeriodViewsTest {
         assertThat(work.shown(village, works.get(1)).bar()).contains(WorkBar.MANDATE);
         village.call(village.budgetHolder(0), work.verdict(village.budgetHolder(0), WorkDecision.APPROVE, works));
 
-        PeriodView view = work.period(town, town.manager());
+        WorkPeriodView view = work.period(town, town.manager());
         assertThat(view.left()).isEqualTo(1_776_000);
         assertThat(view.clientCodes()).isEqualTo(work.offer.wording().client());
         assertThat(view.budgetLeft()).isPresent();
@@ -53,10 +54,11 @@ class PeriodViewsTest {
     void aThirdOrganisationSeesNothing() {
         Hash id = work.approved("Anna;Adviser;;8").get(0);
         BenchOrganisation city = BenchTerms.member(work.region, "city");
-        assertThat(city.call(city.manager(), new ListWork(Optional.empty())).sums()).isEmpty();
-        city.refuses("NoAgreement", city.manager(), new ShowPeriod(work.agreement, FEBRUARY));
+        assertThat(city.call(city.manager(), new ListWork(Optional.empty())).sums())
+                .isEmpty();
+        city.refuses("NoAgreement", city.manager(), new ShowWorkPeriod(work.agreement, FEBRUARY));
         city.refuses("NotFound", city.manager(), new ProveStatement(id));
-        town.refuses("NotAllowed", work.region.account("stranger"), new ShowPeriod(work.agreement, FEBRUARY));
+        town.refuses("NotAllowed", work.region.account("stranger"), new ShowWorkPeriod(work.agreement, FEBRUARY));
     }
 
     @Test
@@ -79,6 +81,7 @@ class PeriodViewsTest {
         work.region.settle();
         assertThat(work.period(town, town.manager()).isStopped()).isTrue();
         assertThat(work.states(works)).containsExactly(WorkState.NOTICED);
-        assertThat(work.shown(town, works.get(0)).silenceAt().orElseThrow()).isAfterOrEqualTo(before.plus(Duration.ofDays(15)));
+        assertThat(work.shown(town, works.get(0)).silenceAt().orElseThrow())
+                .isAfterOrEqualTo(before.plus(Duration.ofDays(15)));
     }
 }

@@ -20,7 +20,8 @@ class TimesheetCheckTest {
     private static final LocalDate TODAY = LocalDate.of(2027, 2, 20);
     private static final long HOUR = Timesheet.PARTS;
 
-    private final WorkBasis basis = BenchWork.unsigned(terms -> terms.rate(new RateName("Trainer", Wording.Unit.DAY), Decimal.of(600)));
+    private final WorkBasis basis =
+            BenchWork.unsigned(terms -> terms.rate(new RateName("Trainer", Wording.Unit.DAY), Decimal.of(600)));
 
     private static Timesheet sheet(String worker, TimeLine... lines) {
         return new Timesheet(Secrets.random(), worker, "", List.of(lines));
@@ -47,10 +48,19 @@ class TimesheetCheckTest {
         Timesheet anna = sheet("Anna", on(2, 1, 0, 8 * HOUR));
         WorkEntry entry = entryOf(anna, anna.items());
         assertThat(faultOf(anna, entry)).isEmpty();
-        assertThat(faultOf(new Timesheet(anna.salt(), "Anna", "", List.of(on(2, 2, 0, 8 * HOUR))), entry)).contains(LineFault.CHANGED);
+        assertThat(faultOf(new Timesheet(anna.salt(), "Anna", "", List.of(on(2, 2, 0, 8 * HOUR))), entry))
+                .contains(LineFault.CHANGED);
         assertThat(faultOf(anna, entryOf(anna, List.of(WorkItem.rate(1, 800))))).contains(LineFault.OTHER_SUMS);
-        WorkEntry underAnotherSubject = new WorkEntry(entry.agreement(), 1, FEBRUARY, Secrets.random(), entry.items(), entry.lines(),
-                Hash.ZERO, Optional.empty(), List.of());
+        WorkEntry underAnotherSubject = new WorkEntry(
+                entry.agreement(),
+                1,
+                FEBRUARY,
+                Secrets.random(),
+                entry.items(),
+                entry.lines(),
+                Hash.ZERO,
+                Optional.empty(),
+                List.of());
         assertThat(faultOf(anna, underAnotherSubject)).contains(LineFault.OTHER_SUBJECT);
     }
 
@@ -58,9 +68,11 @@ class TimesheetCheckTest {
     void daysMustLieInThePeriodAndBePossible() {
         assertThat(faultOf(sheet("Anna", on(1, 31, 0, HOUR)))).contains(LineFault.DAY_OUTSIDE);
         assertThat(faultOf(sheet("Anna", on(2, 21, 0, HOUR)))).contains(LineFault.DAY_OUTSIDE);
-        assertThat(faultOf(sheet("Anna", on(2, 1, 0, 20 * HOUR), on(2, 1, 0, 5 * HOUR)))).contains(LineFault.IMPOSSIBLE_TIME);
+        assertThat(faultOf(sheet("Anna", on(2, 1, 0, 20 * HOUR), on(2, 1, 0, 5 * HOUR))))
+                .contains(LineFault.IMPOSSIBLE_TIME);
         assertThat(faultOf(sheet("Anna", on(2, 1, 3, 2 * Timesheet.PARTS)))).contains(LineFault.IMPOSSIBLE_TIME);
-        assertThat(faultOf(sheet("Anna", new TimeLine(0, Optional.empty(), 673 * HOUR)))).contains(LineFault.IMPOSSIBLE_TIME);
+        assertThat(faultOf(sheet("Anna", new TimeLine(0, Optional.empty(), 673 * HOUR))))
+                .contains(LineFault.IMPOSSIBLE_TIME);
         assertThat(faultOf(sheet("Anna", on(2, 1, 2, 900 * Timesheet.PARTS)))).isEmpty();
     }
 
@@ -84,6 +96,7 @@ class TimesheetCheckTest {
         List<WorkItem> report = List.of(WorkItem.milestone(0));
         assertThat(faultOf(empty, entryOf(empty, report))).isEmpty();
         assertThat(faultOf(anna, entryOf(anna, report))).contains(LineFault.MALFORMED);
-        assertThat(faultOf(empty, basis.entry(FEBRUARY, empty, report, Hash.ZERO, Optional.of(Hash.ZERO)))).contains(LineFault.MALFORMED);
+        assertThat(faultOf(empty, basis.entry(FEBRUARY, empty, report, Hash.ZERO, Optional.of(Hash.ZERO))))
+                .contains(LineFault.MALFORMED);
     }
 }

@@ -14,14 +14,18 @@ class TimesheetsTest {
     private static List<Timesheet> sheets(int workers, int lines) {
         TimeLine line = new TimeLine(0, Optional.of(LocalDate.of(2027, 2, 1)), Timesheet.PARTS);
         List<TimeLine> all = Stream.generate(() -> line).limit(lines).toList();
-        return Stream.generate(() -> new Timesheet(Secrets.random(), "Anna de Vries", "", all)).limit(workers).toList();
+        return Stream.generate(() -> new Timesheet(Secrets.random(), "Anna de Vries", "", all))
+                .limit(workers)
+                .toList();
     }
 
     @Test
     void packsAsManySheetsAsADossierAndACallHold() {
         assertThat(Timesheets.packed(sheets(6, 66))).hasSize(1);
         assertThat(Timesheets.packed(sheets(3, Timesheet.MAX_LINES))).hasSize(3);
-        assertThat(Timesheets.packed(sheets(51, 1))).extracting(dossier -> dossier.sheets().size()).containsExactly(50, 1);
+        assertThat(Timesheets.packed(sheets(51, 1)))
+                .extracting(dossier -> dossier.sheets().size())
+                .containsExactly(50, 1);
     }
 
     @Test

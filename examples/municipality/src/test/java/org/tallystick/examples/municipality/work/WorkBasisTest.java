@@ -14,7 +14,8 @@ class WorkBasisTest {
     @Test
     void thePeriodsAreThoseThatHaveBegunWithinTheAgreement() {
         assertThat(basis.periods(LocalDate.of(2027, 11, 14))).isEmpty();
-        assertThat(basis.periods(LocalDate.of(2029, 1, 1))).containsExactly(YearMonth.of(2028, 4), YearMonth.of(2028, 1), YearMonth.of(2027, 10));
+        assertThat(basis.periods(LocalDate.of(2029, 1, 1)))
+                .containsExactly(YearMonth.of(2028, 4), YearMonth.of(2028, 1), YearMonth.of(2027, 10));
         assertThat(basis.daysIn(YearMonth.of(2027, 10))).isEqualTo(47);
         assertThat(basis.daysIn(YearMonth.of(2028, 4))).isEqualTo(10);
     }

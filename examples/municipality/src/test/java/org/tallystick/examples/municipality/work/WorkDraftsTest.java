@@ -24,12 +24,14 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class WorkDraftsTest {
-    private final BenchWork work = new BenchWork(terms -> terms.term(LocalDate.of(2027, 1, 1), LocalDate.of(2027, 4, 30)).maximum(1_000_000));
+    private final BenchWork work = new BenchWork(terms ->
+            terms.term(LocalDate.of(2027, 1, 1), LocalDate.of(2027, 4, 30)).maximum(1_000_000));
     private final BenchOrganisation village = work.supplier;
     private final AccountId lead = village.teamLead();
 
     private WorkDraft upload(String rows) {
-        return village.call(lead, new DraftUploaded(work.agreement, FEBRUARY, HoursFilesTest.file("Naam;Tarief;Uren\n" + rows)));
+        return village.call(
+                lead, new DraftUploaded(work.agreement, FEBRUARY, HoursFilesTest.file("Naam;Tarief;Uren\n" + rows)));
     }
 
     @Test
@@ -40,7 +42,8 @@ class WorkDraftsTest {
         assertThat(again.stated()).containsExactlyInAnyOrderElementsOf(first);
 
         WorkDraft longer = upload("Anna Bos;Adviser;9\nBram;Clerk;8\nA. Bos;Clerk;2\n");
-        assertThat(findings(longer.remarks())).containsExactly(WorkFinding.STATED_OTHERWISE, WorkFinding.STATED_ALREADY, WorkFinding.SIMILAR_NAME);
+        assertThat(findings(longer.remarks()))
+                .containsExactly(WorkFinding.STATED_OTHERWISE, WorkFinding.STATED_ALREADY, WorkFinding.SIMILAR_NAME);
         assertThat(work.prepare(longer)).hasSize(1);
     }
 
@@ -49,7 +52,8 @@ class WorkDraftsTest {
         WorkDraft faulty = upload("Anna;Adviser;8\nBram;Clerk;acht\n");
         assertThat(faulty.remarks()).containsExactly(WorkFinding.BAD_QUANTITY.at(3, "Bram", "acht"));
         assertThat(faulty.batches()).isEmpty();
-        assertThat(upload("Anna;Adviser;100\nBram;Adviser;26\n").remarks()).containsExactly(WorkFinding.ABOVE_MAXIMUM.about("", 1_000_000));
+        assertThat(upload("Anna;Adviser;100\nBram;Adviser;26\n").remarks())
+                .containsExactly(WorkFinding.ABOVE_MAXIMUM.about("", 1_000_000));
         work.client.order(new SetYearBudget(new Party("town"), 2027, Amount.of(100)));
         assertThat(findings(upload("Anna;Adviser;8\n").remarks())).containsExactly(WorkFinding.ABOVE_BUDGET);
     }
@@ -61,12 +65,16 @@ class WorkDraftsTest {
         village.refuses("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 4), rows));
         village.refuses("AfterEnd", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 5), rows));
         work.region.advanceTo(LocalDate.of(2028, 2, 1));
-        village.refuses("AfterCutOff", lead, work.signed(lead, work.draft("Anna;Adviser;;8").batches().get(0)));
+        village.refuses(
+                "AfterCutOff",
+                lead,
+                work.signed(lead, work.draft("Anna;Adviser;;8").batches().get(0)));
     }
 
     @Test
     void linesThatWereDisputedComeBackOnlyWithAWarning() {
-        work.client.call(work.client.manager(), work.dispute(work.approved("Anna;Adviser;;8"), DisputeGround.QUANTITY, ""));
+        work.client.call(
+                work.client.manager(), work.dispute(work.approved("Anna;Adviser;;8"), DisputeGround.QUANTITY, ""));
         WorkDraft again = work.draft("Anna;Adviser;;8");
         assertThat(findings(again.remarks())).containsExactly(WorkFinding.DISPUTED_BEFORE);
         assertThat(again.works().get(0).isCorrection()).isTrue();
@@ -75,12 +83,17 @@ class WorkDraftsTest {
     @Test
     void aMilestoneIsStatedOnceAndCreditedByAPercentage() {
         DraftMilestone report = new DraftMilestone(work.agreement, FEBRUARY, 0, "Sent on Friday");
-        Hash billed = work.accept(work.approve(work.prepare(village.call(lead, report)))).get(0);
+        Hash billed = work.accept(work.approve(work.prepare(village.call(lead, report))))
+                .get(0);
         work.region.settle();
         village.refuses("StatedTwice", lead, report);
         village.refuses("WrongItems", lead, new DraftMilestone(work.agreement, FEBRUARY, 1, ""));
         village.refuses("BadQuantity", lead, new DraftCredit(billed, List.of("12,5"), "Late"));
-        assertThat(village.call(lead, new DraftCredit(billed, List.of("25"), "Late")).works().get(0).cents()).isEqualTo(50_000);
+        assertThat(village.call(lead, new DraftCredit(billed, List.of("25"), "Late"))
+                        .works()
+                        .get(0)
+                        .cents())
+                .isEqualTo(50_000);
     }
 
     @Test
@@ -95,7 +108,8 @@ class WorkDraftsTest {
         List<Hash> credit = work.prepare(village.call(lead, new DraftCredit(billed, List.of("1:30", ""), "Ill")));
         village.refuses("StatedTwice", lead, new DraftCredit(billed, List.of("1", ""), "Ill"));
         work.approve(credit);
-        assertThat(work.shown(work.client, credit.get(0)).sheet().orElseThrow().remark()).isEqualTo("Ill");
+        assertThat(work.shown(work.client, credit.get(0)).sheet().orElseThrow().remark())
+                .isEqualTo("Ill");
         assertThat(work.states(work.accept(credit))).containsExactly(WorkState.BILLED);
         assertThat(work.row(billed).uncredited()).isEqualTo(Amount.of(54_300));
         village.refuses("AboveBilled", lead, new DraftCredit(billed, List.of("6,51", ""), "Ill"));

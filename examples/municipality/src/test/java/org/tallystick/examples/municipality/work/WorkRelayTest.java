@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.suppliers.BenchSupplier;
 import org.tallystick.examples.municipality.work.WorkOperations.DecideStatements;
 import org.tallystick.examples.municipality.work.WorkOperations.DraftTyped;
 import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
-import org.tallystick.examples.municipality.work.WorkOperations.ShowPeriod;
+import org.tallystick.examples.municipality.work.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.work.WorkViews.PeriodSum;
 import org.tallystick.examples.municipality.work.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.work.WorkViews.WorkBatch;
@@ -181,7 +181,7 @@ class WorkRelayTest {
         assertThat(work.states(works)).containsExactly(WorkState.ACKNOWLEDGED);
 
         town.call(town.manager(), work.dispute(works, DisputeGround.RATE, "We agreed on an adviser."));
-        ShownWork shown = outsider.call(new ShowPeriod(offer.agreement(), FEBRUARY))
+        ShownWork shown = outsider.call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
                 .works()
                 .get(0);
         assertThat(shown.note()).contains("We agreed on an adviser.");
@@ -191,7 +191,7 @@ class WorkRelayTest {
         assertThat(outsider.call(new ListWork(Optional.empty())).sums())
                 .extracting(PeriodSum::agreement)
                 .containsOnly(offer.agreement());
-        town.refuses("NoAgreement", outsider.key(), new ShowPeriod(work.agreement, FEBRUARY));
+        town.refuses("NoAgreement", outsider.key(), new ShowWorkPeriod(work.agreement, FEBRUARY));
         town.refuses("NotFound", outsider.key(), work.verdict(outsider.key(), WorkDecision.WITHDRAW, ofVillage));
     }
 }

@@ -30,7 +30,8 @@ class WorkerErasuresTest {
         List<Hash> works = work.billed("Anna;Adviser;;8", "Bram;Clerk;;8");
         village.refuses("NotAllowed", village.manager(), new EraseWorker(works.get(0)));
         Draft order = village.call(village.budgetHolder(0), new EraseWorker(works.get(0)));
-        assertThat(village.notes(order)).containsExactly(Note.warning("ErasesWorker", "worker", "Anna", "count", 1L), Note.of("WorkRemains"));
+        assertThat(village.notes(order))
+                .containsExactly(Note.warning("ErasesWorker", "worker", "Anna", "count", 1L), Note.of("WorkRemains"));
         village.approve(order);
 
         assertThat(workersKeptBy(village)).containsExactly("Bram");

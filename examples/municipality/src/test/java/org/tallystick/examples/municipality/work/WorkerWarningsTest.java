@@ -19,7 +19,8 @@ class WorkerWarningsTest {
 
     private List<WorkFinding> warnings(String row, PlacedSheet... others) {
         PlacedSheet own = placed(here, row);
-        return BenchWork.findings(WorkerWarnings.of(own, Stream.concat(Stream.of(own), Stream.of(others)).toList()));
+        return BenchWork.findings(WorkerWarnings.of(
+                own, Stream.concat(Stream.of(own), Stream.of(others)).toList()));
     }
 
     @Test
@@ -33,14 +34,20 @@ class WorkerWarningsTest {
 
     @Test
     void warnsOfASimilarNameUnderTheSameAgreement() {
-        assertThat(warnings("Anna Bos;Clerk;;8", placed(here, "A. Bos;Clerk;;8"))).containsExactly(WorkFinding.SIMILAR_NAME);
-        assertThat(warnings("Anna Bos;Clerk;;8", placed(elsewhere, "A. Bos;Clerk;;8"))).isEmpty();
+        assertThat(warnings("Anna Bos;Clerk;;8", placed(here, "A. Bos;Clerk;;8")))
+                .containsExactly(WorkFinding.SIMILAR_NAME);
+        assertThat(warnings("Anna Bos;Clerk;;8", placed(elsewhere, "A. Bos;Clerk;;8")))
+                .isEmpty();
     }
 
     @Test
     void warnsOfAWorkerWhoHasTooManyHoursUnderSeveralAgreements() {
-        assertThat(warnings("Anna;Clerk;;160", placed(elsewhere, "Anna;Clerk;;160"))).containsExactly(WorkFinding.BUSY_ELSEWHERE);
-        assertThat(warnings("Anna;Clerk;1-2-2027;9", placed(elsewhere, "Anna;Clerk;1-2-2027;16"))).containsExactly(WorkFinding.BUSY_ELSEWHERE);
-        assertThat(warnings("Anna;Clerk;;80", placed(elsewhere, "Anna;Clerk;;80"), placed(elsewhere, "Bram;Clerk;;200"))).isEmpty();
+        assertThat(warnings("Anna;Clerk;;160", placed(elsewhere, "Anna;Clerk;;160")))
+                .containsExactly(WorkFinding.BUSY_ELSEWHERE);
+        assertThat(warnings("Anna;Clerk;1-2-2027;9", placed(elsewhere, "Anna;Clerk;1-2-2027;16")))
+                .containsExactly(WorkFinding.BUSY_ELSEWHERE);
+        assertThat(warnings(
+                        "Anna;Clerk;;80", placed(elsewhere, "Anna;Clerk;;80"), placed(elsewhere, "Bram;Clerk;;200")))
+                .isEmpty();
     }
 }

@@ -17,7 +17,7 @@ const MAX_REASON = 500;
 export async function drawCredit({ agreement, period, work: id }) {
   const place = { agreement, period };
   /** @type {Period} */
-  const { works } = await read('ShowPeriod', place);
+  const { works } = await read('ShowWorkPeriod', place);
   const work = works.find((each) => each.id === id) ?? refuse('NotFound');
   const invoice = work.row.invoice ?? refuse('NotBilled');
   const fields = [

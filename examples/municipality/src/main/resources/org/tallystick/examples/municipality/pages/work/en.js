@@ -277,7 +277,7 @@ export default {
   'note.WorkRemains': 'Totals, amounts and invoices stay, without a name. The other party keeps its own copy.',
   'dossier.Timesheets': 'Lines of statements',
   'dossier.WorkNote': 'Words with a dispute or a wish for a credit',
-  'operation.ShowPeriod': 'Looked at statements',
+  'operation.ShowWorkPeriod': 'Looked at statements',
   'operation.ListWork': 'Listed statements',
   'operation.ShowWorkForm': 'Began a statement',
   'operation.DraftTyped': 'Checked typed hours',

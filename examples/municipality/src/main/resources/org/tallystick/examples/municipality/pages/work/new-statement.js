@@ -43,7 +43,7 @@ export async function drawNewStatement({ agreement, period: asked, correct }) {
   }
   const place = { agreement, period };
   /** @type {Period | undefined} */
-  const view = correct ? await read('ShowPeriod', place) : undefined;
+  const view = correct ? await read('ShowWorkPeriod', place) : undefined;
   const earlier = view?.works.find(({ id }) => id === correct);
   const { rates, milestones } = basis.wording;
   const isMilestone = earlier?.items[0].priced.item.kind === 'MILESTONE';

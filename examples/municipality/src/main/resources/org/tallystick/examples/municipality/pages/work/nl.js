@@ -296,7 +296,7 @@ export default {
     'Totalen, bedragen en facturen blijven bestaan, zonder naam. De andere partij houdt haar eigen kopie.',
   'dossier.Timesheets': 'Regels van verklaringen',
   'dossier.WorkNote': 'Toelichting bij een betwisting of een verzoek om creditering',
-  'operation.ShowPeriod': 'Verklaringen bekeken',
+  'operation.ShowWorkPeriod': 'Verklaringen bekeken',
   'operation.ListWork': 'Verklaringen opgesomd',
   'operation.ShowWorkForm': 'Een verklaring begonnen',
   'operation.DraftTyped': 'Getypte uren gecontroleerd',

@@ -30,7 +30,7 @@ import { counts, otherParty, periodName, signedCents, workName } from './words.j
  */
 export async function drawPeriod({ agreement, period }) {
   /** @type {Period} */
-  const view = await read('ShowPeriod', { agreement, period });
+  const view = await read('ShowWorkPeriod', { agreement, period });
   const { heading, works } = view;
   const decision = heading.isSupplier ? 'APPROVE' : 'ACCEPT';
   const signable = works.filter(({ decisions }) => decisions.includes(decision));
