@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
@@ -31,6 +32,8 @@ import org.tallystick.examples.municipality.work.WorkViews.WorkRemark;
 public final class TypedLines {
     private static final Set<String> SUMS =
             Set.of("totaal", "subtotaal", "eindtotaal", "total", "subtotal", "grand total");
+    private static final Pattern WEEKDAY =
+            Pattern.compile("(?i)^(ma|di|wo|do|vr|za|zo|mo|tu|we|th|fr|sa|su)[a-z]*[.,]? ");
     private static final int MAX_QUOTED = 60;
     private static final Comparator<Slot> ORDER =
             Comparator.comparingInt(Slot::rate).thenComparing(slot -> slot.day().orElse(LocalDate.MIN));
@@ -125,8 +128,7 @@ public final class TypedLines {
     /** A weekday before the date is ignored. */
     private Optional<LocalDate> dayOf(TypedLine row) {
         String typed = TypedText.clean(row.day());
-        Optional<LocalDate> day = CellValues.date(
-                        typed.replaceFirst("^\\p{L}{2,9}[.,]? (?=\\d.*\\d[-/. ])", ""), today.plusYears(10))
+        Optional<LocalDate> day = CellValues.date(WEEKDAY.matcher(typed).replaceFirst(""), today.plusYears(10))
                 .filter(read -> read.assumption() != Assumption.DAY && read.assumption() != Assumption.DAY_AND_MONTH)
                 .map(ListedDate::date);
         if (!typed.isEmpty() && (day.isEmpty() || swappedDays.contains(row.day()))) {

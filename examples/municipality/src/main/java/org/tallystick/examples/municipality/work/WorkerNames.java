@@ -57,7 +57,7 @@ final class WorkerNames {
 
     /** The longest first, so that an initial does not take the place of a whole word. */
     private static List<String> tellingWords(String name) {
-        return words(name).stream()
+        return words(name.replaceAll("(?i)\\bv[./] ?d\\b", "vd")).stream()
                 .filter(word -> !PREFIXES.contains(word))
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();

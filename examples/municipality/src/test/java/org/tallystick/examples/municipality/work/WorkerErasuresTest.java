@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.work.WorkOperations.EraseWorker;
@@ -19,6 +20,7 @@ class WorkerErasuresTest {
 
     private List<String> workersKeptBy(BenchOrganisation organisation) {
         work.region.advance(Duration.ofDays(30));
+        organisation.clerk().call(new Expire(organisation.id()));
         return organisation.organisation().dossiers().all(Timesheets.class, 0, 100).versions().stream()
                 .flatMap(dossier -> dossier.value().sheets().stream())
                 .map(Timesheet::worker)
