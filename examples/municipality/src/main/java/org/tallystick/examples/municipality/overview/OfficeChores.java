@@ -11,8 +11,6 @@ import org.tallystick.application.Kit;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
-import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementOf;
 import org.tallystick.contracts.agreement.TermsRecords.SetYearBudget;
@@ -29,7 +27,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKin
 import org.tallystick.model.Hash;
 
 /**
- * Finds what waits for those who bind a party: orders, terms, nettings, the budget, overdue invoices and the financial system. What
+ * Finds what waits for those who bind a party: orders, terms, nettings, the budget and overdue invoices. What
  * an open order already does is left out, since it then waits for that order's approver. For one request.
  */
 record OfficeChores(Organisation organisation, Agreements agreements, Viewer viewer, Portfolio portfolio) {
@@ -51,7 +49,6 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
             chores.addAll(nettings(orders));
             budget(orders).ifPresent(chores::add);
             unpaid(orders).ifPresent(chores::add);
-            chores.addAll(deliveries());
         }
         return chores;
     }
@@ -81,7 +78,7 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
                 .filter(order -> order.state() == Standing.PREPARED)
                 .filter(order ->
                         !order.preparer().map(by -> by.staff().person()).equals(viewer.person()))
-                .map(order -> Chore.about(ChoreKind.APPROVE_ORDER, order.order(), order.kind(), 0))
+                .map(order -> Chore.about(ChoreKind.APPROVE_ORDER, Optional.of(order.order()), order.kind(), 0))
                 .toList();
     }
 
@@ -93,7 +90,7 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
                 .filter(id -> !signing.contains(id))
                 .map(id -> Chore.about(
                         ChoreKind.SIGN_TERMS,
-                        id.agreement(),
+                        Optional.of(id.agreement()),
                         agreements.titleOf(id.agreement(), id.version()).orElse(""),
                         0))
                 .toList();
@@ -108,13 +105,11 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
                 .filter(number -> !signing.contains(number))
                 .map(number ->
                         organisation.kit().query(new SettlementOf(number)).orElseThrow())
-                .map(netting -> new Chore(
+                .map(netting -> Chore.about(
                         ChoreKind.SIGN_NETTING,
                         Optional.empty(),
                         agreements.directory().nameOf(netting.by()),
-                        1,
-                        netting.plan().amount().units(),
-                        Optional.empty()))
+                        netting.plan().amount().units()))
                 .toList();
     }
 
@@ -143,11 +138,6 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         return portfolio.invoices().stream()
                 .filter(invoice -> invoice.overdue() > 0 && counts.test(invoice.entry()))
                 .map(invoice -> Chore.of(kind, 1, invoice.overdue()))
-                .reduce(Chore::plus);
-    }
-
-    private List<Chore> deliveries() {
-        BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
-        return books.aside() > 0 ? List.of(Chore.of(ChoreKind.REFUSED_ENTRIES, (int) books.aside(), 0)) : List.of();
+                .reduce((some, more) -> Chore.of(kind, some.count() + more.count(), some.cents() + more.cents()));
     }
 }

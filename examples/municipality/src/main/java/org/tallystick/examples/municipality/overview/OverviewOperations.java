@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.overview;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
@@ -21,6 +22,8 @@ public final class OverviewOperations {
      * @param years that can be chosen
      * @param budget of the caller's party as a client
      * @param waiting the most urgent first
+     * @param undelivered entries that the financial system does not have yet, if the caller can see to that. Usually they are a
+     *     second old, so the page asks the link whether it fails
      * @param nextStep on the way to a first invoice; empty once there is one
      */
     public record Overview(
@@ -30,6 +33,7 @@ public final class OverviewOperations {
             Optional<YearBudget> budget,
             List<AgreementFigures> agreements,
             List<Chore> waiting,
+            int undelivered,
             Optional<NextStep> nextStep) {}
 
     /**
@@ -84,8 +88,6 @@ public final class OverviewOperations {
         ANSWER_NOTICE,
         /** The financial system has refused entries. */
         REFUSED_ENTRIES,
-        /** The financial system does not get its entries. */
-        STUCK_ENTRIES,
         /** Invoices of others are overdue. */
         PAY_OVERDUE,
         /** A colleague's order waits. */
@@ -94,6 +96,10 @@ public final class OverviewOperations {
         SIGN_TERMS,
         /** Another party has proposed a netting. */
         SIGN_NETTING,
+        /** Transfers are ordered, and their payment file has not been fetched. */
+        FETCH_TRANSFERS,
+        /** Payments or reports of the financial system did not fit an invoice. */
+        CLEAR_DISCREPANCIES,
         /** The client has no budget for this year, so its suppliers can state nothing. */
         SET_BUDGET,
         /** The client accepts or disputes statements. */
@@ -104,11 +110,11 @@ public final class OverviewOperations {
         APPROVE_WORK,
         /** The same for credits. */
         APPROVE_CREDIT,
-        /** The client has disputed statements or credits. */
-        CORRECT_DISPUTED,
-        /** An amendment has outdated statements or credits. */
-        CORRECT_OUTDATED,
-        /** The period that begins on the day is over, and has no statement. */
+        /** The client has disputed statements, or an amendment has outdated them. */
+        CORRECT_WORK,
+        /** The client asks for a credit. */
+        ANSWER_WISH,
+        /** The period is over, and has no statement. */
         STATE_WORK,
         /** Own invoices are overdue. */
         CHASE_OVERDUE
@@ -119,25 +125,23 @@ public final class OverviewOperations {
      *
      * @param subject the id of the agreement or the order, if they belong to one
      * @param title that of the agreement, the kind of the order, or the other party's name; may be empty
+     * @param period of statements, by its first month
      * @param day the last day to act, if there is one
      */
     public record Chore(
-            ChoreKind kind, Optional<Hash> subject, String title, int count, long cents, Optional<LocalDate> day) {
+            ChoreKind kind,
+            Optional<Hash> subject,
+            String title,
+            Optional<YearMonth> period,
+            int count,
+            long cents,
+            Optional<LocalDate> day) {
         static Chore of(ChoreKind kind, int count, long cents) {
-            return new Chore(kind, Optional.empty(), "", count, cents, Optional.empty());
+            return new Chore(kind, Optional.empty(), "", Optional.empty(), count, cents, Optional.empty());
         }
 
-        static Chore about(ChoreKind kind, Hash subject, String title, long cents) {
-            return new Chore(kind, Optional.of(subject), title, 1, cents, Optional.empty());
-        }
-
-        Chore on(LocalDate next) {
-            return new Chore(kind, subject, title, count, cents, Optional.of(next));
-        }
-
-        /** Both as one; they have the same kind, subject and day. */
-        Chore plus(Chore other) {
-            return new Chore(kind, subject, title, count + other.count, cents + other.cents, day);
+        static Chore about(ChoreKind kind, Optional<Hash> subject, String title, long cents) {
+            return new Chore(kind, subject, title, Optional.empty(), 1, cents, Optional.empty());
         }
     }
 }

@@ -16,6 +16,6 @@ public final class OverviewPart {
         application.read(
                 ShowOverview.class,
                 organisation.staffOrSuppliers(),
-                (show, request) -> overviews.of(Viewer.of(organisation, request), show.year()));
+                (show, request) -> overviews.of(request, show.year()));
     }
 }

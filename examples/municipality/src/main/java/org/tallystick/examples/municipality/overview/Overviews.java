@@ -1,34 +1,47 @@
 package org.tallystick.examples.municipality.overview;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.books.BooksBacklog;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.FirstStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
+import org.tallystick.examples.municipality.work.WaitingWork;
 import org.tallystick.model.Hash;
 
 /** Puts the overview together. Its cost grows with agreements and open statements, and only in SQL with all statements. */
 record Overviews(Organisation organisation, Agreements agreements) {
-    Overview of(Viewer viewer, Optional<Integer> chosen) {
+    Overview of(Request request, Optional<Integer> chosen) {
+        Viewer viewer = Viewer.of(organisation, request);
         LocalDate today = organisation.today();
         Portfolio portfolio = Portfolio.read(organisation, agreements, viewer.party());
         List<Integer> years = portfolio.years(today);
         int year = chosen.filter(years::contains).orElse(today.getYear());
-        List<Chore> waiting = Stream.concat(
-                        new WorkChores(organisation, viewer, portfolio).all().stream(),
-                        new OfficeChores(organisation, agreements, viewer, portfolio).all().stream())
+        BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
+        List<Chore> waiting = Stream.of(
+                        new WorkChores(portfolio, today).of(new WaitingWork(organisation).of(request)),
+                        new OfficeChores(organisation, agreements, viewer, portfolio).all(),
+                        viewer.keepsBooks() ? choresOf(books) : List.<Chore>of())
+                .flatMap(List::stream)
                 .sorted(Comparator.comparing(Chore::kind)
                         .thenComparing(chore -> chore.day().orElse(LocalDate.MAX))
-                        .thenComparing(Chore::title))
+                        .thenComparing(Chore::title)
+                        .thenComparing(
+                                chore -> chore.period().map(YearMonth::toString).orElse("")))
                 .toList();
         return new Overview(
                 today,
@@ -37,7 +50,18 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 organisation.kit().query(new YearBudgetOf(viewer.party(), year)),
                 portfolio.figures(today, year),
                 waiting,
+                viewer.keepsBooks() ? (int) (books.last() - books.handled()) : 0,
                 nextStep(viewer, portfolio));
+    }
+
+    private List<Chore> choresOf(BookProgress books) {
+        BooksBacklog backlog = BooksBacklog.of(organisation);
+        return Stream.of(
+                        Chore.of(ChoreKind.REFUSED_ENTRIES, (int) books.aside(), 0),
+                        Chore.of(ChoreKind.FETCH_TRANSFERS, backlog.transfers(), backlog.cents()),
+                        Chore.of(ChoreKind.CLEAR_DISCREPANCIES, backlog.discrepancies(), 0))
+                .filter(chore -> chore.count() > 0)
+                .toList();
     }
 
     private Optional<NextStep> nextStep(Viewer viewer, Portfolio portfolio) {

@@ -13,6 +13,7 @@ import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.work.WorkRows.StatedWork;
 import org.tallystick.examples.municipality.work.WorkViews.WorkDuty;
@@ -27,7 +28,8 @@ public final class WaitingWork {
     private final Organisation organisation;
     private final WorkRows rows;
 
-    private record Group(WorkDuty duty, Hash agreement, YearMonth period) {}
+    /** Credits and statements under notice are counted apart from the others. */
+    private record Group(WorkDuty duty, Hash agreement, YearMonth period, boolean isCredit, boolean isNoticed) {}
 
     /** Does not block. */
     public WaitingWork(Organisation organisation) {
@@ -64,13 +66,21 @@ public final class WaitingWork {
     }
 
     private static void add(Map<Group, List<WorkRow>> groups, WorkDuty duty, WorkRow work) {
-        Group group = new Group(duty, work.entry().agreement(), work.entry().period());
+        Group group = new Group(
+                duty,
+                work.entry().agreement(),
+                work.entry().period(),
+                work.entry().isCredit(),
+                work.state() == WorkState.NOTICED);
         groups.computeIfAbsent(group, absent -> new ArrayList<>()).add(work);
     }
 
     private static Optional<WorkDuty> dutyOf(WorkSigner signer, WorkRow work, AgreementTerms terms) {
         if (work.supplier().equals(signer.party()) && WorkSigner.needsCorrection(work)) {
             return Optional.of(WorkDuty.CORRECT);
+        }
+        if (work.state() == WorkState.NOTICED && signer.isApprover()) {
+            return Optional.of(WorkDuty.ACCEPT); // to dispute needs no mandate, and silence does not wait for one
         }
         return signer.awaited(work)
                 .filter(decision -> signer.bar(work, terms).isEmpty())

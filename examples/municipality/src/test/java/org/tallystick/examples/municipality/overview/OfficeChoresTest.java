@@ -52,7 +52,7 @@ class OfficeChoresTest {
         OfferedTerms offer = BenchDeal.terms(region).words("Tweede", "").build();
         client.carryOut(new ProposeAgreement(offer));
         assertThat(chores(supplier, supplier.budgetHolder(0)))
-                .containsExactly(Chore.about(ChoreKind.SIGN_TERMS, offer.agreement(), "Tweede", 0));
+                .containsExactly(Chore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
         assertThat(kinds(supplier, supplier.manager())).isEmpty();
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
 
@@ -98,7 +98,7 @@ class OfficeChoresTest {
 
         client.order(new SettleInvoices(client.organisation().party(), 0, plan(108_900, false, invoice, note)));
 
-        assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
+        assertThat(kinds(client, client.budgetHolder(0))).containsExactly(ChoreKind.FETCH_TRANSFERS);
         assertThat(kinds(supplier, supplier.budgetHolder(0))).containsExactly(ChoreKind.CHASE_OVERDUE);
     }
 
@@ -141,5 +141,9 @@ class OfficeChoresTest {
         client.clerk().call(new NoteDelivery(client.organisation().party(), 1, true));
 
         assertThat(kinds(client, client.budgetHolder(0))).containsExactly(ChoreKind.REFUSED_ENTRIES);
+        assertThat(kinds(client, client.teamLead())).isEmpty();
+        assertThat(supplier.call(supplier.manager(), new ShowOverview(Optional.empty()))
+                        .undelivered())
+                .isOne();
     }
 }

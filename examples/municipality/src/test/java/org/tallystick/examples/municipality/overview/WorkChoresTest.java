@@ -91,8 +91,7 @@ class WorkChoresTest {
         deal.decide(client, WorkDecision.DISPUTE, disputed);
         BenchTerms.agree(TermsBuilder.after(deal.offer()).price(0, 1).build(), client, supplier);
 
-        assertThat(waitingFor(supplier, supplier.teamLead()))
-                .containsExactly("CORRECT_DISPUTED 1 1", "CORRECT_OUTDATED 1 2");
+        assertThat(waitingFor(supplier, supplier.teamLead())).containsExactly("CORRECT_WORK 2 3");
         assertThat(waitingFor(client, client.budgetHolder(0))).isEmpty();
     }
 

@@ -19,6 +19,7 @@ import { yearCard } from './year.js';
  * @property {{maximum: number, reserved: number, spent: number}} [budget]
  * @property {AgreementFigures[]} agreements
  * @property {Chore[]} waiting
+ * @property {number} undelivered
  * @property {NextStep} [nextStep]
  */
 
@@ -29,7 +30,8 @@ import { yearCard } from './year.js';
 export async function drawOverview({ year }) {
   /** @type {Overview} */
   const overview = await read('ShowOverview', { year: yearOf(year) });
-  const { agreements, waiting, nextStep } = overview;
+  const { agreements, nextStep } = overview;
+  const waiting = [...(await stuckEntries(overview)), ...overview.waiting];
   const sides = /** @type {const} */ (['client', 'supplier'])
     .map((side) => ({ side, own: agreements.filter(({ isClient }) => isClient === (side === 'client')) }))
     .filter(({ own }) => own.length > 0);
@@ -43,4 +45,14 @@ export async function drawOverview({ year }) {
       sides.map(({ side, own }) => yearCard(side, own, overview)),
     ),
   ];
+}
+
+/**
+ * Only the link itself knows whether entries wait because it fails.
+ * @param {Overview} overview
+ * @returns {Promise<Chore[]>}
+ */
+async function stuckEntries({ undelivered }) {
+  const isStuck = undelivered > 0 && (await read('ShowDeliveries', { before: 1 })).delivering;
+  return isStuck ? [{ kind: 'STUCK_ENTRIES', title: '', count: undelivered, cents: 0 }] : [];
 }

@@ -1,10 +1,31 @@
 // What waits for the reader, each with a link to the screen on which it is done.
 /** @import { Child } from '../../parts.js' */
-import { badge, card, disclosure, el, formatMoney, lines, link, pathInRole, spread, sum } from '../kit/kit.js';
-import { kindOf } from '../kit/oversight/parts.js';
+import {
+  badge,
+  card,
+  disclosure,
+  el,
+  formatMoney,
+  formatMonth,
+  lines,
+  link,
+  pathInRole,
+  spread,
+  sum,
+  wordsFor,
+} from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** @typedef {{kind: string, subject?: string, title: string, count: number, cents: number, day?: string}} Chore */
+/**
+ * @typedef {object} Chore
+ * @property {string} kind
+ * @property {string} [subject] the id of an agreement or an order
+ * @property {string} title
+ * @property {string} [period]
+ * @property {number} count
+ * @property {number} cents
+ * @property {string} [day] the last one
+ */
 
 /** More chores of one kind are folded into one line. */
 const MAX_UNFOLDED = 2;
@@ -12,7 +33,7 @@ const MAX_UNFOLDED = 2;
 const URGENT = ['ANSWER_NOTICE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
 
 /** @param {Chore} chore */
-function pathOf({ kind, subject }) {
+function pathOf({ kind, subject, period }) {
   switch (kind) {
     case 'APPROVE_ORDER':
       return pathInRole('order', { id: subject });
@@ -22,14 +43,18 @@ function pathOf({ kind, subject }) {
       return pathInRole('organisation');
     case 'REFUSED_ENTRIES':
     case 'STUCK_ENTRIES':
-      return pathInRole('books');
+      return pathInRole('deliveries');
     case 'PAY_OVERDUE':
     case 'SIGN_NETTING':
+    case 'FETCH_TRANSFERS':
+    case 'CLEAR_DISCREPANCIES':
       return pathInRole('payments');
     case 'CHASE_OVERDUE':
       return pathInRole('invoices', { only: 'overdue' });
+    case 'STATE_WORK':
+      return pathInRole('new-statement', { agreement: subject, period });
     default:
-      return pathInRole('statements', { agreement: subject });
+      return pathInRole('period', { agreement: subject, period });
   }
 }
 
@@ -86,9 +111,9 @@ function urgency({ kind, day }, today) {
 }
 
 /** @param {Chore} chore */
-function detailOf({ kind, title, day }) {
+function detailOf({ kind, title, period }) {
   if (kind === 'APPROVE_ORDER') {
-    return kindOf({ kind: title });
+    return wordsFor('orderKind', title) ?? title;
   }
-  return kind === 'STATE_WORK' ? t('waiting.periodFrom', { title, day }) : title;
+  return period ? `${title} · ${formatMonth(period)}` : title;
 }

@@ -62,7 +62,12 @@ function earnings(agreements) {
  */
 function chooser(agreements, show) {
   const options = agreements.map(({ id, title }) => el('option', { value: id }, title || t('standing.untitled')));
-  const select = el('select', { onchange: () => show(select.value) }, el('option', { value: '' }, t('year.all')), options);
+  const select = el(
+    'select',
+    { onchange: () => show(select.value) },
+    el('option', { value: '' }, t('year.all')),
+    options,
+  );
   return el('label', t('year.chartOf'), select);
 }
 
