@@ -48,7 +48,7 @@ class RegionStatementsIT extends TownBrowser {
         speak("nl");
         Page approver = staff(client, Organisation.MANAGER, 0, "contracts/period" + place);
         disputeOneAndAcceptTheOthers(approver);
-        checkProof(approver, folder.resolve("statement.proof"));
+        checkProof(approver, agreement, folder.resolve("statement.proof"));
         supplier.catchUpWith(client);
         new InvoiceDesk(supplier).await(agreement, 1);
 
@@ -109,14 +109,14 @@ class RegionStatementsIT extends TownBrowser {
         look(page, "Deze periode heeft ook “B. Jansen”", "statement-answer");
         press(page, "Betwist en teken");
         read(page, "De leverancier ziet uw reden");
-        page.getByLabel("Bram Jansen").check();
-        page.getByLabel("B. Jansen").check();
+        page.locator("label:has-text('Bram Jansen') input").check();
+        page.locator("label:has-text('B. Jansen') input").check();
         read(page, "2 verklaringen zijn aangevinkt, samen € 2.414,00");
         press(page, "Accepteer en teken");
         read(page, "Geaccepteerd. De factuur");
     }
 
-    private void checkProof(Page page, Path file) {
+    private void checkProof(Page page, Hash agreement, Path file) {
         press(page, "Regels en verloop");
         page.waitForDownload(() -> press(page, "Download het bewijs.*")).saveAs(file);
         StringWriter said = new StringWriter();
@@ -124,7 +124,7 @@ class RegionStatementsIT extends TownBrowser {
         assertThat(Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis))
                 .as("%s", said)
                 .isZero();
-        assertThat(said.toString()).contains("QUANTITY").doesNotContain("Anna");
+        assertThat(said.toString()).contains(agreement.toHex()).doesNotContain("Jansen");
     }
 
     private void credit(Page page) throws IOException {

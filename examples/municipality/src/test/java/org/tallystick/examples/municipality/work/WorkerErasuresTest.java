@@ -14,13 +14,18 @@ import org.tallystick.examples.municipality.work.WorkOperations.EraseWorker;
 import org.tallystick.model.Hash;
 
 class WorkerErasuresTest {
+    /** The bench makes an erasure for each dossier, and a call carries out one. */
+    private static final int MAX_ERASURES = 4;
+
     private final BenchWork work = new BenchWork();
     private final BenchOrganisation town = work.client;
     private final BenchOrganisation village = work.supplier;
 
     private List<String> workersKeptBy(BenchOrganisation organisation) {
         work.region.advance(Duration.ofDays(30));
-        organisation.clerk().call(new Expire(organisation.id()));
+        for (int order = 0; order < MAX_ERASURES; order++) {
+            organisation.clerk().call(new Expire(organisation.id()));
+        }
         return organisation.organisation().dossiers().all(Timesheets.class, 0, 100).versions().stream()
                 .flatMap(dossier -> dossier.value().sheets().stream())
                 .map(Timesheet::worker)
