@@ -49,7 +49,7 @@ class TownSuppliersIT extends TownBrowser {
         bill(phone, party);
         go(phone, "supplier/details");
         look(phone, "Uw code", "supplier-details");
-        press(phone, "Afmelden");
+        press(phone, "Uitloggen");
         read(phone, "Ik ben al aangemeld");
         type(phone, "code", code);
         press(phone, "Openen");

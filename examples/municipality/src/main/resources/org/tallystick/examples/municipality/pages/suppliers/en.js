@@ -45,7 +45,7 @@ export default {
   'list.title': 'Outside suppliers',
   'list.waiting': 'Waiting for a decision',
   'list.admitted': 'Admitted suppliers',
-  'list.none': 'There are none here.',
+  'list.none': 'There are no other suppliers.',
   'list.name': 'Name',
   'list.city': 'Town',
   'list.standing': 'Status',
