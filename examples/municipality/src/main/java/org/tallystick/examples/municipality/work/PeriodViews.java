@@ -107,12 +107,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
         Party party = signer.party();
         int version = versionOf(party, asked.agreement()).orElseThrow(() -> Operation.refusal("NoAgreement"));
         Agreed agreed = rows.agreements().get(asked.agreement(), version);
-        List<StatedWork> works = rows.where(
-                "entry_agreement = ? and entry_period = ? and " + WorkRows.VISIBLE,
-                asked.agreement(),
-                asked.period().toString(),
-                party.name(),
-                party.name());
+        List<StatedWork> works = rows.ofPeriod(party, asked.agreement(), asked.period());
         boolean isClient = agreed.terms().client().equals(party);
         return new WorkPeriodView(
                 heading(party, asked.agreement()).orElseThrow(),

@@ -52,10 +52,11 @@ final class ShownWorks {
 
     /** A person can dispute before this node has a copy. It then reads the supplier's lines, as it does for an open statement. */
     private Optional<LineFault> faultOf(WorkRow work) {
-        boolean isDisputedByPerson =
-                work.state() == WorkState.DISPUTED && work.trail().decider().isPresent();
-        boolean needsCheck = work.state().isOpen()
-                || (isDisputedByPerson && lines.sheetOf(work).isEmpty());
+        WorkTrail trail = work.trail();
+        boolean isDisputedUnread = work.state() == WorkState.DISPUTED
+                && trail.decider().isPresent()
+                && trail.acknowledged().isEmpty();
+        boolean needsCheck = work.state().isOpen() || isDisputedUnread;
         return needsCheck ? lines.faultOf(work) : Optional.empty();
     }
 

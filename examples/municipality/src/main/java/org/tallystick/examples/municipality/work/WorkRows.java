@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.work;
 
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Kit;
@@ -64,12 +65,34 @@ final class WorkRows {
         return organisation.kit().query(new WorkInPlaceOf(entry)).map(this::stated);
     }
 
-    /** The first 2,000 that meet a condition in SQL, the newest period first. A row may have changed since it met the condition. */
+    /**
+     * The first 2,000 that meet a condition in SQL, the newest period first. Those that count come before all others, so a supplier
+     * cannot hide one behind many that it has withdrawn. A row may have changed since it met the condition.
+     */
     List<StatedWork> where(String condition, Object... arguments) {
         String sql = "select id from ledger_agreement_works where " + condition
-                + " order by entry_period desc, trail_preparer_at_ms, id limit " + MAX_ROWS;
+                + " order by case when state in ('WITHDRAWN', 'CORRECTED', 'DISPUTED', 'OUTDATED') then 1 else 0 end,"
+                + " entry_period desc, trail_preparer_at_ms, id limit " + MAX_ROWS;
         return organisation.kit().lists().select(sql, row -> Hash.fromHex(row.getString(1)), arguments).stream()
                 .map(this::stated)
+                .toList();
+    }
+
+    /** The statements and credits of one period that a party may see. */
+    List<StatedWork> ofPeriod(Party party, Hash agreement, YearMonth period) {
+        return where(
+                "entry_agreement = ? and entry_period = ? and " + VISIBLE,
+                agreement,
+                period.toString(),
+                party.name(),
+                party.name());
+    }
+
+    /** Those of all periods. */
+    List<StatedWork> ofAgreement(Party party, Hash agreement) {
+        String sql = "select distinct entry_period from ledger_agreement_works where entry_agreement = ?";
+        return organisation.kit().lists().select(sql, row -> YearMonth.parse(row.getString(1)), agreement).stream()
+                .flatMap(period -> ofPeriod(party, agreement, period).stream())
                 .toList();
     }
 

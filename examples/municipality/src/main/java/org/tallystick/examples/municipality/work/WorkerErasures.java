@@ -59,8 +59,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                 "ErasureWaits");
         Party party = organisation.party();
         WorkRow chosen = rows.get(party, wish.work());
-        List<StatedWork> all = rows.where(
-                "entry_agreement = ? and " + WorkRows.VISIBLE, chosen.entry().agreement(), party.name(), party.name());
+        List<StatedWork> all = rows.ofAgreement(party, chosen.entry().agreement());
         List<StatedWork> theirs = ofSameWorker(chosen, all);
         requireSettled(theirs, all);
 

@@ -21,7 +21,7 @@ import {
   sum,
 } from '../kit/kit.js';
 import { t } from './texts.js';
-import { daysTable, itemLines, periodPath, remarkText } from './words.js';
+import { daysList, itemLines, periodPath, remarkText } from './words.js';
 
 /** @typedef {{agreement: string, period: string}} Place */
 
@@ -94,7 +94,7 @@ function previewCard({ works, batches, remarks }, place, isCredit) {
 
 /** @param {Draft['works'][number]} work */
 function draftedPart({ sheet, items, cents, isCorrection }) {
-  const days = daysTable(sheet, items);
+  const days = daysList(sheet, items);
   return [
     spread(
       [el('b', sheet.worker || items[0].name), isCorrection && badge('warn', t('preview.correction'))],

@@ -26,7 +26,7 @@ import {
 } from '../kit/kit.js';
 import { disputePart, withdrawalPart } from './decisions.js';
 import { t } from './texts.js';
-import { daysTable, itemLines, remarkText, signedCents, stateBadge } from './words.js';
+import { daysList, itemLines, remarkText, signedCents, stateBadge } from './words.js';
 
 const SETTLED = ['BILLED', 'CORRECTED', 'WITHDRAWN', 'DISPUTED', 'OUTDATED'];
 const SHORT_ID = 8;
@@ -58,7 +58,7 @@ export function statementPart(work, view, title) {
       'div.more',
       disclosure(
         t('work.more'),
-        work.sheet && daysTable(work.sheet, work.items),
+        work.sheet && daysList(work.sheet, work.items),
         history(work),
         proofPart(work),
         erasurePart(work, view),

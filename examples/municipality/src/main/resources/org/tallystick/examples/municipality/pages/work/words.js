@@ -1,7 +1,7 @@
 // Periods, quantities and statements in words.
 /** @import { Child } from '../../parts.js' */
 /** @import { Heading, Item, Remark, Sheet, State, Unit, Work } from './types.js' */
-import { badge, dataTable, el, formatDay, formatDecimal, formatMoney, formatMonth, pathInRole } from '../kit/kit.js';
+import { badge, el, formatDay, formatDecimal, formatMoney, formatMonth, pathInRole, spread } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /** As `Timesheet.PARTS`. */
@@ -111,26 +111,14 @@ export function itemLines(items) {
  * @param {Item[]} items
  * @returns {Child} nothing unless a line names a day
  */
-export function daysTable({ worker, lines }, items) {
-  /** @param {number} rate */
-  const itemOf = (rate) => items.find(({ priced }) => priced.item.index === rate);
-  return (
-    lines.some(({ day }) => day) &&
-    dataTable({
-      name: t('lines.of', { worker }),
-      rows: [...lines].sort((first, second) => (first.day ?? '').localeCompare(second.day ?? '')),
-      pageSize: 31,
-      columns: [
-        { title: t('column.day'), show: ({ day }) => (day ? formatDay(day) : t('lines.total')) },
-        { title: t('column.rate'), show: ({ rate }) => itemOf(rate)?.name },
-        {
-          title: t('column.quantity'),
-          numeric: true,
-          show: ({ rate, parts }) => typedQuantity(parts, itemOf(rate)?.unit),
-        },
-      ],
-    })
-  );
+export function daysList({ lines }, items) {
+  const inOrder = [...lines].sort((first, second) => (first.day ?? '').localeCompare(second.day ?? ''));
+  const days = inOrder.map(({ rate, day, parts }) => {
+    const item = items.find(({ priced }) => priced.item.index === rate);
+    const when = day ? formatDay(day) : t('lines.total');
+    return el('li', spread([when, items.length > 1 && `, ${item?.name ?? ''}`], typedQuantity(parts, item?.unit)));
+  });
+  return lines.some(({ day }) => day) && el('ul.days', days);
 }
 
 /**
