@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.books;
 
 import static org.tallystick.examples.municipality.Organisation.APPROVERS;
 import static org.tallystick.examples.municipality.Organisation.BUDGET_HOLDERS;
+import static org.tallystick.examples.municipality.Organisation.STAFF;
 
 import java.io.InputStream;
 import java.time.Duration;
@@ -56,9 +57,9 @@ public final class BooksPart {
         application.every(PAUSE, link::deliver);
         application.every(PAUSE_OF_REPORTS, link::readReports);
         application.warnings(link::warnings);
-        application.read(ShowDeliveries.class, APPROVERS, (show, request) -> link.status(show.before()));
-        application.read(ShowBookEntry.class, APPROVERS, (show, request) -> link.entry(show.number()));
-        application.read(HurryLink.class, APPROVERS, (hurry, request) -> {
+        application.read(ShowDeliveries.class, STAFF, (show, request) -> link.status(show.before()));
+        application.read(ShowBookEntry.class, STAFF, (show, request) -> link.entry(show.number()));
+        application.read(HurryLink.class, STAFF, (hurry, request) -> {
             link.hurry();
             return null;
         });
@@ -72,8 +73,8 @@ public final class BooksPart {
         TransferOrders orders = new TransferOrders(books);
         orders.kinds().forEach(application::order);
         application.read(
-                ShowBalances.class, APPROVERS, (show, request) -> views.sheet(show.until(), orders.prepared()));
-        application.read(ShowSettlement.class, APPROVERS, (show, request) -> views.details(show.settlement()));
+                ShowBalances.class, STAFF, (show, request) -> views.sheet(show.until(), orders.prepared(), request));
+        application.read(ShowSettlement.class, STAFF, (show, request) -> views.details(show.settlement(), request));
         application.write(PreparePayments.class, BUDGET_HOLDERS, orders::pay);
         application.write(PrepareNetting.class, BUDGET_HOLDERS, orders::propose);
         application.write(SignNetting.class, BUDGET_HOLDERS, orders::sign);

@@ -24,6 +24,7 @@ import org.tallystick.examples.municipality.parties.PartyDirectory;
 /** Reads what the ledger has of this organisation's books. Safe for use by several threads; methods block. */
 record OwnBooks(Organisation organisation) {
     private static final String DUES = "select supplier_name, year_, number from ledger_agreement_dues where ";
+    private static final String OF_EITHER_SIDE = "(client_name = ? or supplier_name = ?)";
     private static final String BY_AGE = " order by pay_by, supplier_name, year_, number";
     private static final String SETTLEMENTS = "select id from ledger_agreement_settlements where ";
     private static final int MAX_LISTED = 2_000;
@@ -84,22 +85,25 @@ record OwnBooks(Organisation organisation) {
 
     /** The oldest documents that are in no settlement, and that this organisation does not know as paid. */
     List<Due> unsettled() {
-        String unpaid = "(%1$s_name = ? and (%1$s_word_paid = 0 or %1$s_word_paid < gross))";
-        return dues("settlement = 0 and (" + unpaid.formatted("client") + " or " + unpaid.formatted("supplier") + ")");
+        String unpaid = "settlement = 0 and %1$s_name = ? and (%1$s_word_paid = 0 or %1$s_word_paid < gross)";
+        // Each list has its own bound, so that old sales hide neither a purchase nor its credit note.
+        return Stream.of(dues(unpaid.formatted("client"), party().name()), dues(unpaid.formatted("supplier"), party().name()), unsettledCredits())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
+    /** The credit notes that their client has yet to deduct. */
     List<Due> unsettledCredits() {
-        return dues(
-                "(client_name = ? or supplier_name = ?) and settlement = 0 and credits_number is not null and client_word_paid = 0");
+        String open = " and settlement = 0 and credits_number is not null and client_word_paid = 0";
+        return dues(OF_EITHER_SIDE + open, party().name(), party().name());
     }
 
     List<Due> numbered(int year, int number) {
-        return dues("(client_name = ? or supplier_name = ?) and year_ = ? and number = ?", year, number);
+        return dues(OF_EITHER_SIDE + " and year_ = ? and number = ?", party().name(), party().name(), year, number);
     }
 
-    private List<Due> dues(String condition, Object... further) {
-        Object[] arguments = Stream.concat(Stream.of(party().name(), party().name()), Stream.of(further))
-                .toArray();
+    private List<Due> dues(String condition, Object... arguments) {
         return kit()
                 .lists()
                 .select(

@@ -23,9 +23,15 @@ public final class SettlementOperations {
     /** What is open with each party for the work up to a period, or for all work. */
     public record ShowBalances(Optional<YearMonth> until) implements Operation.Read<BalanceSheet> {}
 
-    /** The settlements are all that are unfinished, and the newest others. */
+    /**
+     * What is open.
+     *
+     * @param periods all of which an invoice is open
+     * @param settlements all that are unfinished, and the newest others
+     * @param mayOrder whether the reader is a budget holder
+     */
     public record BalanceSheet(
-            List<PartyBalance> parties, List<SettlementView> settlements, List<OpenDiscrepancy> discrepancies) {}
+            List<PartyBalance> parties, List<YearMonth> periods, List<SettlementView> settlements, List<OpenDiscrepancy> discrepancies, boolean mayOrder) {}
 
     /**
      * The open documents with one party.
@@ -99,7 +105,7 @@ public final class SettlementOperations {
             long ownWord,
             Optional<Long> otherWord,
             Optional<Instant> fetched,
-            List<OpenItem> items) {}
+            List<OpenItem> items, boolean mayOrder) {}
 
     /** Prepares one order, and so one payment file, for some suppliers; for all if none is named. */
     public record PreparePayments(@MaxItems(200) List<Party> payees, Optional<YearMonth> until)

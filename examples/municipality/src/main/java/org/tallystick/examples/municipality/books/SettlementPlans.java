@@ -23,12 +23,16 @@ import org.tallystick.model.Amount;
  * @param profileOf the version of a party's present particulars
  */
 record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> profileOf) {
-    /** Of the work up to a period, or of all. */
-    static SettlementPlans of(OwnBooks books, Optional<YearMonth> until) {
-        List<Due> dues = books.unsettled().stream()
-                .filter(due -> until.isEmpty() || !due.row().period().isAfter(until.get()))
+    static SettlementPlans of(OwnBooks books) {
+        return new SettlementPlans(books.party(), books.unsettled(), books.directory()::versionOf);
+    }
+
+    /** The same for the work up to a period, if one is given. */
+    SettlementPlans until(Optional<YearMonth> last) {
+        List<Due> dues = unsettled.stream()
+                .filter(due -> last.isEmpty() || !due.row().period().isAfter(last.get()))
                 .toList();
-        return new SettlementPlans(books.party(), dues, books.directory()::versionOf);
+        return new SettlementPlans(own, dues, profileOf);
     }
 
     List<Party> counterparties() {

@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.books;
 
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.application.Request;
+
 import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;
@@ -29,8 +32,9 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Settlemen
 record SettlementViews(OwnBooks books) {
     private static final int NEWEST = 100;
 
-    BalanceSheet sheet(Optional<YearMonth> until, List<SettleInvoices> prepared) {
-        SettlementPlans plans = SettlementPlans.of(books, until);
+    BalanceSheet sheet(Optional<YearMonth> until, List<SettleInvoices> prepared, Request reader) {
+        SettlementPlans all = SettlementPlans.of(books);
+        SettlementPlans plans = all.until(until);
         Party own = books.party();
         List<PartyBalance> parties = plans.counterparties().stream()
                 .map(other -> new PartyBalance(
@@ -48,11 +52,11 @@ record SettlementViews(OwnBooks books) {
         List<OpenDiscrepancy> discrepancies = Discrepancy.open(books.organisation()).stream()
                 .map(version -> new OpenDiscrepancy(version.id(), version.value()))
                 .toList();
-        return new BalanceSheet(
-                parties, listed.values().stream().map(this::viewOf).toList(), discrepancies);
+        List<YearMonth> periods = all.unsettled().stream().map(due -> due.row().period()).distinct().sorted().toList();
+        return new BalanceSheet(parties, periods, listed.values().stream().map(this::viewOf).toList(), discrepancies, mayOrder(reader));
     }
 
-    SettlementDetails details(long number) {
+    SettlementDetails details(long number, Request reader) {
         Settled settled = books.getSettlement(number);
         SettlementPlan plan = settled.plan();
         Party other = plan.otherThan(books.party());
@@ -67,7 +71,11 @@ record SettlementViews(OwnBooks books) {
                 files.handoutOf(settled.row().order())
                         .filter(found -> files.isHandedOut(settled))
                         .map(Version::at),
-                duesOf(plan).stream().map(this::itemOf).toList());
+                duesOf(plan).stream().map(this::itemOf).toList(), mayOrder(reader));
+    }
+
+    private boolean mayOrder(Request reader) {
+        return books.kit().hasRole(reader.caller(), Organisation.BUDGET_HOLDER);
     }
 
     private SettlementView viewOf(Settled settled) {

@@ -57,7 +57,7 @@ final class TransferOrders {
     }
 
     Draft pay(PreparePayments wish, WriteRequest request) {
-        SettlementPlans plans = SettlementPlans.of(books, wish.until());
+        SettlementPlans plans = SettlementPlans.of(books).until(wish.until());
         List<Step> steps = plans.counterparties().stream()
                 .filter(payee -> wish.payees().isEmpty()
                         ? !isSuspended(payee)
@@ -81,7 +81,7 @@ final class TransferOrders {
     }
 
     Draft propose(PrepareNetting wish, WriteRequest request) {
-        SettlementPlan plan = SettlementPlans.of(books, wish.until())
+        SettlementPlan plan = SettlementPlans.of(books).until(wish.until())
                 .netting(wish.other())
                 .orElseThrow(() -> Operation.refusal("NothingToNet"));
         boolean isProposed = books.unfinished().stream()

@@ -1,11 +1,23 @@
 package org.tallystick.examples.municipality.books;
 
+import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
+import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
@@ -43,7 +55,7 @@ class TransferOrdersTest extends BooksOnBench {
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
         neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
         neighbour.refuses("NothingToTransfer", neighbour.manager(), fetching(1));
-        assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 5 * HOUR, 0));
+        assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 0, 4, 0));
 
         MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
         bank.submit(fetch(town, 1));
@@ -134,5 +146,31 @@ class TransferOrdersTest extends BooksOnBench {
         third.refuses("NotFound", third.manager(), new ShowSettlement(1));
         third.refuses("NotFound", third.budgetHolder(0), new PrepareUndo(referenceOf(town)));
         assertThat(town.call(town.manager(), new ShowSettlement(1)).account()).isEqualTo(ibanOf(neighbour));
+    }
+
+    @Test
+    void anOutsideSupplierIsPaidUnlessItIsSuspended() {
+        BenchSupplier painter = BenchSupplier.registered(region, town, "Schilder Kwast").admitted();
+        OfferedTerms offer = BenchTerms.between(town.organisation().party(), painter.party())
+                .rate("Schilder", BenchDeal.HOUR)
+                .build();
+        BenchTerms.signAsSupplier(region, town, painter.key(), BenchTerms.agree(offer, town));
+        BenchDeal deal = new BenchDeal(region, town, town, offer);
+        WorkEntry work = deal.hours(1, 2);
+        deal.prepare(painter.key(), work);
+        deal.decide(town, WorkDecision.ACCEPT, work);
+        deal.runBilling();
+
+        town.call(town.budgetHolder(0), new SuspendOutsider(painter.party()));
+        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.refuses("PayeeSuspended", town.budgetHolder(0), new PreparePayments(List.of(painter.party()), Optional.empty()));
+        town.carryOut(new ReinstateOutsider(painter.party()));
+        town.carryOut(payAll());
+        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        bank.submit(fetch(town, 1));
+        assertThat(bank.balanceOf(SupplierDesk.particulars("Schilder Kwast").iban())).isEqualTo(2 * HOUR);
+        assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
+        assertThat(region.query(new BooksOf(painter.party())).last()).isZero();
+        assertThat(new BookEntries(booksOf(town)).parcel(1).files()).containsKey("invoice.xml");
     }
 }
