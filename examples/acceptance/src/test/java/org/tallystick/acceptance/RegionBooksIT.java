@@ -1,40 +1,39 @@
 package org.tallystick.acceptance;
 
-import org.junit.jupiter.api.AfterEach;
-import org.tallystick.contracts.agreement.InvoiceRecords.BookWord;
-import org.tallystick.examples.municipality.demo.BooksDesk;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
-import java.nio.file.Files;
-import org.tallystick.model.Hash;
-import java.io.IOException;
-import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
-import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
-import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
-import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
-import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
-import java.util.stream.Stream;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.junit.jupiter.api.Test;
-import java.time.YearMonth;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookWord;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
+import org.tallystick.examples.municipality.demo.BooksDesk;
+import org.tallystick.examples.municipality.demo.Cast;
 import org.tallystick.examples.municipality.demo.InvoiceDesk;
+import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.model.Hash;
 
 /** The screens for payments and the financial system. The insurer's system has an address, the care organisation's a folder. */
 class RegionBooksIT extends TownBrowser {
@@ -96,16 +95,22 @@ class RegionBooksIT extends TownBrowser {
         assertThat(payee.bookkeeper().bookings())
                 .filteredOn(booking -> booking.text("reference").equals(carers.id() + ":" + bought.printed()))
                 .singleElement()
-                .satisfies(booking -> assertThat(booking.files().get("invoice.xml")).isEqualTo(new InvoiceDesk(carers).xml(bought)));
+                .satisfies(booking ->
+                        assertThat(booking.files().get("invoice.xml")).isEqualTo(new InvoiceDesk(carers).xml(bought)));
     }
 
     private void payAtADesk(SettlementView netting) throws IOException {
         Page desk = staff(insurer, Organisation.BUDGET_HOLDER, 1, "contracts");
         go(desk, "contracts/settlement?number=" + netting.number());
-        byte[] file = Files.readAllBytes(desk.waitForDownload(() -> press(desk, "Download the payment file")).path());
+        byte[] file = Files.readAllBytes(desk.waitForDownload(() -> press(desk, "Download the payment file"))
+                .path());
         look(desk, "Give it to the bank once", "books-file");
 
-        String iban = town.query(new ProfileOf(TermsDesk.partyOf(insurer), town.query(new PartyOf(TermsDesk.partyOf(insurer))).orElseThrow().version()))
+        String iban = town.query(new ProfileOf(
+                        TermsDesk.partyOf(insurer),
+                        town.query(new PartyOf(TermsDesk.partyOf(insurer)))
+                                .orElseThrow()
+                                .version()))
                 .flatMap(ProfileRow::particulars)
                 .orElseThrow()
                 .iban();
@@ -119,7 +124,8 @@ class RegionBooksIT extends TownBrowser {
         press(desk, "Dealt with");
         read(desk, "Saved");
 
-        Patience.await("a fault of the link", () -> payer.deliveries().delivering().isPresent());
+        Patience.await(
+                "a fault of the link", () -> payer.deliveries().delivering().isPresent());
         go(desk, "contracts/books");
         look(desk, "None is lost", "books-away");
         go(desk, "contracts/entry?number=" + (payer.deliveries().progress().last() - 1));
@@ -128,11 +134,17 @@ class RegionBooksIT extends TownBrowser {
 
     private InvoiceId bill(MadeUpOrganisation client, MadeUpOrganisation supplier, long hours) {
         TermsBuilder terms = new TermsBuilder(
-                        TermsDesk.partyOf(client), TermsDesk.partyOf(supplier), today.withDayOfYear(1), today.plusYears(1))
+                        TermsDesk.partyOf(client),
+                        TermsDesk.partyOf(supplier),
+                        today.withDayOfYear(1),
+                        today.plusYears(1))
                 .rate("Adviseur", 9_500);
         Hash agreement = TermsDesk.agree(terms.build(), client, supplier);
         List<DeskStatement> works = WorkDesk.prepare(
-                supplier.teamLead(), agreement, YearMonth.from(today), List.of(WorkDesk.total("Anna Bos", "Adviseur", hours * 100)));
+                supplier.teamLead(),
+                agreement,
+                YearMonth.from(today),
+                List.of(WorkDesk.total("Anna Bos", "Adviseur", hours * 100)));
         WorkDesk.approve(supplier.manager(), works);
         client.catchUpWith(supplier);
         WorkDesk.accept(client.manager(), works);

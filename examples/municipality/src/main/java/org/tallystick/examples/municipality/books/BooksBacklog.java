@@ -1,34 +1,31 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
-import org.tallystick.contracts.agreement.TermsRecords.TermsState;
-
 import java.util.List;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 
 /**
- * What waits in an organisation's books. The first two stand on the screen {@code payments}, the others on {@code books}.
+ * What waits on the screen {@code payments} and does not follow from the ledger alone.
  *
- * @param filesToFetch transfers that are ordered, and in no downloaded file
- * @param queries payments and reports that did not fit
- * @param entriesWaiting which the financial system does not have yet; usually for a second
+ * @param transfers that are ordered, and in no downloaded file
+ * @param cents of those transfers
+ * @param discrepancies payments and reports that did not fit
  */
-public record BooksBacklog(int filesToFetch, int queries, int entriesWaiting, int entriesAside) {
+public record BooksBacklog(int transfers, long cents, int discrepancies) {
     /** Blocks. */
     public static BooksBacklog of(Organisation organisation) {
         OwnBooks books = new OwnBooks(organisation);
-        long unsent = books.unfinished().stream()
-                .filter(settled -> settled.row().state() == TermsState.SIGNED)
-                .map(new SettlementViews(books)::stageOf)
-                .filter(stage -> stage == SettlementStage.TO_FETCH || stage == SettlementStage.HELD)
-                .count();
-        BookProgress progress = books.progress();
+        SettlementViews views = new SettlementViews(books);
+        List<Settled> unsent = books.unfinished().stream()
+                .filter(settled ->
+                        List.of(SettlementStage.TO_FETCH, SettlementStage.HELD).contains(views.stageOf(settled)))
+                .toList();
         return new BooksBacklog(
-                (int) unsent,
-                Discrepancy.open(organisation).size(),
-                (int) (progress.last() - progress.handled()),
-                (int) progress.aside());
+                unsent.size(),
+                unsent.stream()
+                        .mapToLong(settled -> settled.plan().amount().units())
+                        .sum(),
+                Discrepancy.open(organisation).size());
     }
 }

@@ -87,7 +87,10 @@ record OwnBooks(Organisation organisation) {
     List<Due> unsettled() {
         String unpaid = "settlement = 0 and %1$s_name = ? and (%1$s_word_paid = 0 or %1$s_word_paid < gross)";
         // Each list has its own bound, so that old sales hide neither a purchase nor its credit note.
-        return Stream.of(dues(unpaid.formatted("client"), party().name()), dues(unpaid.formatted("supplier"), party().name()), unsettledCredits())
+        return Stream.of(
+                        dues(unpaid.formatted("client"), party().name()),
+                        dues(unpaid.formatted("supplier"), party().name()),
+                        unsettledCredits())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

@@ -24,7 +24,7 @@ public enum ReportOutcome {
     NETTED,
     /** The bank has reversed a transfer. Only an order undoes a payment. */
     RETURNED,
-    /** The debit is that of a payment file which a later order has replaced. It is not noted. */
+    /** The debit is that of a payment file which a later order has replaced. It is noted, so that the new file is not sent. */
     OLD_FILE,
     /** The financial system says that it has not booked an entry. */
     REFUSED,

@@ -31,7 +31,11 @@ public final class SettlementOperations {
      * @param mayOrder whether the reader is a budget holder
      */
     public record BalanceSheet(
-            List<PartyBalance> parties, List<YearMonth> periods, List<SettlementView> settlements, List<OpenDiscrepancy> discrepancies, boolean mayOrder) {}
+            List<PartyBalance> parties,
+            List<YearMonth> periods,
+            List<SettlementView> settlements,
+            List<OpenDiscrepancy> discrepancies,
+            boolean mayOrder) {}
 
     /**
      * The open documents with one party.
@@ -105,7 +109,8 @@ public final class SettlementOperations {
             long ownWord,
             Optional<Long> otherWord,
             Optional<Instant> fetched,
-            List<OpenItem> items, boolean mayOrder) {}
+            List<OpenItem> items,
+            boolean mayOrder) {}
 
     /** Prepares one order, and so one payment file, for some suppliers; for all if none is named. */
     public record PreparePayments(@MaxItems(200) List<Party> payees, Optional<YearMonth> until)

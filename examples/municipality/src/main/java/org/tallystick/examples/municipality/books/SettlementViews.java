@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.application.Request;
-
 import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;
@@ -12,12 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
@@ -52,8 +51,13 @@ record SettlementViews(OwnBooks books) {
         List<OpenDiscrepancy> discrepancies = Discrepancy.open(books.organisation()).stream()
                 .map(version -> new OpenDiscrepancy(version.id(), version.value()))
                 .toList();
-        List<YearMonth> periods = all.unsettled().stream().map(due -> due.row().period()).distinct().sorted().toList();
-        return new BalanceSheet(parties, periods, listed.values().stream().map(this::viewOf).toList(), discrepancies, mayOrder(reader));
+        List<YearMonth> periods = all.unsettled().stream()
+                .map(due -> due.row().period())
+                .distinct()
+                .sorted()
+                .toList();
+        return new BalanceSheet(
+                parties, periods, listed.values().stream().map(this::viewOf).toList(), discrepancies, mayOrder(reader));
     }
 
     SettlementDetails details(long number, Request reader) {
@@ -71,7 +75,8 @@ record SettlementViews(OwnBooks books) {
                 files.handoutOf(settled.row().order())
                         .filter(found -> files.isHandedOut(settled))
                         .map(Version::at),
-                duesOf(plan).stream().map(this::itemOf).toList(), mayOrder(reader));
+                duesOf(plan).stream().map(this::itemOf).toList(),
+                mayOrder(reader));
     }
 
     private boolean mayOrder(Request reader) {

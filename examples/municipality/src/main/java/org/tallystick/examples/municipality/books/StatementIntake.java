@@ -135,7 +135,7 @@ final class StatementIntake {
                         .toList();
         String reference = "TF" + order.toUpperCase(Locale.ROOT);
         if (parts.isEmpty()) {
-            return new Match(reference, ReportOutcome.OLD_FILE);
+            return new Match(reference, ReportOutcome.UNKNOWN_NUMBER);
         }
         List<Long> cents = parts.stream()
                 .map(part -> -part.settled().orElseThrow().plan().amount().units())
@@ -217,7 +217,8 @@ final class StatementIntake {
         if (payments.under(mark).isPresent()) {
             return ReportOutcome.DUPLICATE;
         } else if (isOfOldFile) {
-            return ReportOutcome.OLD_FILE;
+            ReportOutcome outcome = payments.add(mark, payable, cents, transfer.day());
+            return outcome.needsAttention() ? outcome : ReportOutcome.OLD_FILE;
         } else if (transfer.cents() < 0
                 && !transfer.creditorAccount().isEmpty()
                 && !mayGet(payable, transfer.creditorAccount())) {

@@ -81,7 +81,8 @@ final class TransferOrders {
     }
 
     Draft propose(PrepareNetting wish, WriteRequest request) {
-        SettlementPlan plan = SettlementPlans.of(books).until(wish.until())
+        SettlementPlan plan = SettlementPlans.of(books)
+                .until(wish.until())
                 .netting(wish.other())
                 .orElseThrow(() -> Operation.refusal("NothingToNet"));
         boolean isProposed = books.unfinished().stream()

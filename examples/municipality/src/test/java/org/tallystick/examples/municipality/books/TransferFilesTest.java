@@ -116,11 +116,12 @@ class TransferFilesTest extends BooksOnBench {
     }
 
     @Test
-    void theDebitOfAReplacedFileIsNamed() {
+    void theDebitOfAReplacedFileIsNamedAndStopsTheNewOne() {
         town.carryOut(payAll());
         byte[] old = fetch(town, 1);
         town.carryOut(new PrepareUndo(referenceOf(town)));
         assertThat(upload(town, MadeUpBank.answer(old))).containsExactly(ReportOutcome.OLD_FILE);
+        town.refuses("FileOutdated", town.manager(), fetching(1));
     }
 
     @Test

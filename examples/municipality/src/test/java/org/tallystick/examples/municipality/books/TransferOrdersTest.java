@@ -1,37 +1,36 @@
 package org.tallystick.examples.municipality.books;
 
-import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
-import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
-import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
-import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
-import org.tallystick.examples.municipality.demo.SupplierDesk;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
-import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
-import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
-import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
+import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
 import org.tallystick.examples.municipality.demo.MadeUpBank;
 import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
 
 class TransferOrdersTest extends BooksOnBench {
     @BeforeEach
@@ -55,7 +54,7 @@ class TransferOrdersTest extends BooksOnBench {
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
         neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
         neighbour.refuses("NothingToTransfer", neighbour.manager(), fetching(1));
-        assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 0, 4, 0));
+        assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 5 * HOUR, 0));
 
         MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
         bank.submit(fetch(town, 1));
@@ -150,7 +149,8 @@ class TransferOrdersTest extends BooksOnBench {
 
     @Test
     void anOutsideSupplierIsPaidUnlessItIsSuspended() {
-        BenchSupplier painter = BenchSupplier.registered(region, town, "Schilder Kwast").admitted();
+        BenchSupplier painter =
+                BenchSupplier.registered(region, town, "Schilder Kwast").admitted();
         OfferedTerms offer = BenchTerms.between(town.organisation().party(), painter.party())
                 .rate("Schilder", BenchDeal.HOUR)
                 .build();
@@ -163,12 +163,16 @@ class TransferOrdersTest extends BooksOnBench {
 
         town.call(town.budgetHolder(0), new SuspendOutsider(painter.party()));
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
-        town.refuses("PayeeSuspended", town.budgetHolder(0), new PreparePayments(List.of(painter.party()), Optional.empty()));
+        town.refuses(
+                "PayeeSuspended",
+                town.budgetHolder(0),
+                new PreparePayments(List.of(painter.party()), Optional.empty()));
         town.carryOut(new ReinstateOutsider(painter.party()));
         town.carryOut(payAll());
         MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
         bank.submit(fetch(town, 1));
-        assertThat(bank.balanceOf(SupplierDesk.particulars("Schilder Kwast").iban())).isEqualTo(2 * HOUR);
+        assertThat(bank.balanceOf(SupplierDesk.particulars("Schilder Kwast").iban()))
+                .isEqualTo(2 * HOUR);
         assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
         assertThat(region.query(new BooksOf(painter.party())).last()).isZero();
         assertThat(new BookEntries(booksOf(town)).parcel(1).files()).containsKey("invoice.xml");

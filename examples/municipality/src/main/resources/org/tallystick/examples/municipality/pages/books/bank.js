@@ -1,5 +1,6 @@
 // Reading a bank statement, and the payments and reports that did not fit.
 /** @import { Child } from '../../parts.js' */
+/** @import { Named } from './parts.js' */
 import {
   buttons,
   card,
@@ -19,7 +20,9 @@ import {
 import { moneyUnlessZero } from './parts.js';
 import { t } from './texts.js';
 
-/** @typedef {{outcome: string, isFromBank: boolean, reference: string, cents: number, day: string}} Finding */
+/**
+ * @typedef {{outcome: Named<'outcome'>, isFromBank: boolean, reference: string, cents: number, day: string}} Finding
+ */
 /** @typedef {{id: string, found: Finding}} Discrepancy */
 
 /** @returns {HTMLElement} */

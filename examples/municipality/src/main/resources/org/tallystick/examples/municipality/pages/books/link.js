@@ -1,6 +1,7 @@
 // The link to the financial system: what waits, what fails and what to do, and the entries with their lines.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
+/** @import { Named } from './parts.js' */
 import {
   buttons,
   card,
@@ -32,7 +33,7 @@ import { t } from './texts.js';
  * As `BookEntry.JournalLine`.
  * @typedef {object} Line
  * @property {number} year
- * @property {string} purpose
+ * @property {Named<'purpose'>} purpose
  * @property {string} account
  * @property {string} costCentre
  * @property {string} reference
@@ -45,7 +46,7 @@ import { t } from './texts.js';
  * @typedef {object} Entry
  * @property {string} key
  * @property {number} number
- * @property {string} kind
+ * @property {Named<'kind'>} kind
  * @property {string} date
  * @property {string} reference
  * @property {string} counterpartyName
@@ -53,7 +54,7 @@ import { t } from './texts.js';
  * @property {Line[]} lines
  */
 
-/** @typedef {{kind: string, status: number, since: string, nextTry: string}} Trouble */
+/** @typedef {{kind: Named<'fault'>, status: number, since: string, nextTry: string}} Trouble */
 
 /**
  * As `DeliveryOperations.DeliveryStatus`.
@@ -173,8 +174,10 @@ function entryLink({ number }) {
 function entryTable({ entries, progress, aside }) {
   /** @param {Entry} entry */
   const stateOf = ({ number }) => {
-    const isAside = aside.some(({ entry }) => entry.number === number);
-    return t(number > progress.handled ? 'link.waiting' : isAside ? 'link.aside' : 'link.delivered');
+    if (number > progress.handled) {
+      return t('link.waiting');
+    }
+    return t(aside.some(({ entry }) => entry.number === number) ? 'link.aside' : 'link.delivered');
   };
   /** @type {Column<Entry>[]} */
   const columns = [
@@ -219,9 +222,9 @@ export async function drawEntry(parameters) {
         [t('entry.key'), key],
       ),
     ),
-    card(t('entry.lines'), dataTable({ name: t('entry.lines'), columns, rows: entry.lines, exportAs: name })),
     card(
-      null,
+      t('entry.lines'),
+      dataTable({ name: t('entry.lines'), columns, rows: entry.lines, exportAs: name }),
       disclosure(
         t('entry.lost'),
         el('p', t('entry.lostExplained')),

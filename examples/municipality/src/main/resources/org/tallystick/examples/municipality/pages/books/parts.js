@@ -6,12 +6,21 @@ import { invoicePath, printedNumber } from '../invoices/paths.js';
 import { badge, dataTable, el, formatDay, formatMoney, link, moneyColumn } from '../kit/kit.js';
 import { t } from './texts.js';
 
+/** @typedef {keyof typeof import('./en.js').default} Key */
+
+/**
+ * The names of the server that have a text after a prefix.
+ * @template {string} Prefix
+ * @template [Each=Key]
+ * @typedef {Each extends `${Prefix}.${infer Name}` ? Name : never} Named
+ */
+
 /**
  * As `SettlementOperations.OpenItem`.
  * @typedef {object} Item
  * @property {InvoiceId} id
  * @property {string} reference
- * @property {string} kind
+ * @property {Named<'kind'>} kind
  * @property {string} payBy
  * @property {number} cents
  * @property {number} ownWord
@@ -27,14 +36,14 @@ import { t } from './texts.js';
  * @property {string} name
  * @property {number} cents
  * @property {string} at
- * @property {string} stage
+ * @property {Named<'stage'>} stage
  */
 
 /** The stages in which the next step is this organisation's. */
 export const OWN_TURN = ['TO_SIGN', 'OVERTAKEN', 'TO_FETCH', 'HELD'];
 
 /**
- * @param {string} stage
+ * @param {Named<'stage'>} stage
  * @returns {HTMLElement}
  */
 export function stageBadge(stage) {

@@ -2,7 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { Discrepancy } from './bank.js' */
-/** @import { Item, Settlement } from './parts.js' */
+/** @import { Item, Named, Settlement } from './parts.js' */
 import {
   badge,
   buttons,
@@ -72,7 +72,8 @@ export async function drawPayments(parameters) {
 
 /** @param {Settlement} settlement */
 function toDoLine({ number, stage, name, cents }) {
-  return spread(link(pathInRole('settlement', { number }), t(`toDo.${stage}`, { name })), el('b', balanceText(cents)));
+  const text = t(`toDo.${/** @type {Named<'toDo'>} */ (stage)}`, { name });
+  return spread(link(pathInRole('settlement', { number }), text), el('b', balanceText(cents)));
 }
 
 /**
@@ -141,7 +142,8 @@ function wordsOn({ ownWord, otherWord }) {
  * @param {string} [until]
  */
 function periodChoice(periods, until) {
-  const options = Object.fromEntries([['', t('open.allPeriods')], ...periods.map((one) => [one, formatMonth(one)])]);
+  const months = periods.map((period) => [period, formatMonth(period)]);
+  const options = Object.fromEntries([['', t('open.allPeriods')], ...months]);
   /** @param {Record<string, string>} values */
   const run = (values) => redraw(null, pathInRole('payments', { until: values.until || undefined }));
   return form(selectField(t('open.until'), 'until', options, until), { label: t('open.show'), run });
