@@ -40,7 +40,8 @@ final class LinkSettings {
     /** Checks the settings, and touches neither folder nor network: the node starts while the financial system is away. */
     static Optional<FinanceLink> read(Values values) {
         if (values.text(URL).isEmpty()) {
-            return file(values, FOLDER).map(folder -> new FolderLink(folder, InstantSource.system(), moment -> {}));
+            return file(values, FOLDER)
+                    .map(folder -> new FolderFinanceLink(folder, InstantSource.system(), moment -> {}));
         }
         if (file(values, FOLDER).isPresent()) {
             throw values.wrong(FOLDER, "set a folder or an address, not both");
@@ -54,7 +55,7 @@ final class LinkSettings {
             throw values.wrong(SECRET_FILE, "an address on another machine needs a secret");
         }
         Optional<SSLContext> trust = file(values, CERTIFICATE_FILE).map(file -> trustIn(file, values));
-        return Optional.of(new HttpLink(address, file(values, SECRET_FILE), trust, TIMEOUT));
+        return Optional.of(new HttpFinanceLink(address, file(values, SECRET_FILE), trust, TIMEOUT));
     }
 
     private static Optional<Path> file(Values values, String key) {

@@ -65,7 +65,8 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     void start() throws IOException {
         finance = new MadeUpFinance(0);
         books = finance.of("town");
-        link = new HttpLink(finance.addressOf("town"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        link = new HttpFinanceLink(
+                finance.addressOf("town"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
         restart();
     }
 

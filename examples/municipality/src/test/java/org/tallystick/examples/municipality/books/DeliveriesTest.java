@@ -79,8 +79,8 @@ class DeliveriesTest extends BooksOnBench {
         books.become(Mood.LOSES_ANSWERS);
         town.runTasks();
         books.become(Mood.WELL);
-        FinanceLink link =
-                new HttpLink(finance.addressOf("waterdam"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        FinanceLink link = new HttpFinanceLink(
+                finance.addressOf("waterdam"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
         new Deliveries(booksOf(town), Optional.of(link)).deliver(town.clerk());
         assertThat(status().progress()).isEqualTo(new BookProgress(2, 2, 0));
         assertThat(books.bookings()).hasSize(2);

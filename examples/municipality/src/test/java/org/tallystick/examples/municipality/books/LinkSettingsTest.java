@@ -66,7 +66,7 @@ class LinkSettingsTest implements Values {
     void aNodeStartsWithoutALinkOrWithAFolderThatIsAway() {
         assertThat(LinkSettings.read(this)).isEmpty();
         given.put("books.folder", "absent");
-        assertThat(LinkSettings.read(this)).containsInstanceOf(FolderLink.class);
+        assertThat(LinkSettings.read(this)).containsInstanceOf(FolderFinanceLink.class);
     }
 
     @Test

@@ -26,10 +26,10 @@ import org.tallystick.examples.municipality.books.FinanceLink.Answer;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
-import org.tallystick.examples.municipality.books.FolderLink.Moment;
+import org.tallystick.examples.municipality.books.FolderFinanceLink.Moment;
 import org.tallystick.examples.municipality.books.LinkFault.Kind;
 
-class FolderLinkTest {
+class FolderFinanceLinkTest {
     private static final Instant NOW = Instant.parse("2027-03-05T10:00:00Z");
     private static final String BOOKED = "{\"kind\":\"booked\",\"reference\":\"F-1\"}";
 
@@ -46,16 +46,16 @@ class FolderLinkTest {
         Files.createDirectories(folder.resolve("incoming"));
     }
 
-    private FolderLink link() {
+    private FolderFinanceLink link() {
         return link(moment -> {});
     }
 
-    private FolderLink link(Consumer<Moment> observer) {
-        return new FolderLink(folder, () -> NOW, observer);
+    private FolderFinanceLink link(Consumer<Moment> observer) {
+        return new FolderFinanceLink(folder, () -> NOW, observer);
     }
 
     private void crashAt(Moment crash) {
-        FolderLink dying = link(moment -> {
+        FolderFinanceLink dying = link(moment -> {
             if (moment == crash) {
                 throw new IllegalStateException("crash");
             }
@@ -115,7 +115,7 @@ class FolderLinkTest {
 
     @Test
     void aShareThatGoesAwayHalfWayIsNoDelivery() {
-        FolderLink link = link(moment -> {
+        FolderFinanceLink link = link(moment -> {
             if (moment == Moment.MARKED) {
                 assertThat(folder.toFile().renameTo(root.resolve("away").toFile()))
                         .isTrue();

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * <p>It asks for a key before it sends the parcel, so a lost answer causes no second copy. Only an answer that repeats the key counts:
  * a proxy's sign-in page has status 200 too.
  */
-final class HttpLink implements FinanceLink {
+final class HttpFinanceLink implements FinanceLink {
     private static final int MAX_SECRET_BYTES = 4_096;
     private static final int REFUSED = 422;
 
@@ -52,7 +52,7 @@ final class HttpLink implements FinanceLink {
      * @param secretFile is read for each request, so the secret can change while the node runs
      * @param timeout for a whole request, with the body of its answer
      */
-    HttpLink(URI base, Optional<Path> secretFile, Optional<SSLContext> trust, Duration timeout) {
+    HttpFinanceLink(URI base, Optional<Path> secretFile, Optional<SSLContext> trust, Duration timeout) {
         this.base = base;
         this.secretFile = secretFile;
         this.timeout = timeout;

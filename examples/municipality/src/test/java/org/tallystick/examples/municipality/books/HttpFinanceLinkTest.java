@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.LinkFault.Kind;
 
 /** The link against receivers that misbehave, over a socket. */
-class HttpLinkTest {
+class HttpFinanceLinkTest {
     private static final String SECRET = "a-secret-of-enough-length";
     private static final String RECEIPT = "{\"key\":\"" + key(1) + "\"}";
 
@@ -63,9 +63,9 @@ class HttpLinkTest {
         server.stop(0);
     }
 
-    private HttpLink link(Duration timeout) {
+    private HttpFinanceLink link(Duration timeout) {
         URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/books/");
-        return new HttpLink(base, Optional.of(directory.resolve("secret")), Optional.empty(), timeout);
+        return new HttpFinanceLink(base, Optional.of(directory.resolve("secret")), Optional.empty(), timeout);
     }
 
     private Optional<String> deliver() throws LinkFault {
@@ -133,7 +133,7 @@ class HttpLinkTest {
 
     @Test
     void anAnswerThatStallsBeforeOrAfterItsHeadersTimesOut() {
-        HttpLink impatient = link(Duration.ofMillis(150));
+        HttpFinanceLink impatient = link(Duration.ofMillis(150));
         script = exchange -> {};
         assertFault(Kind.TOO_SLOW, impatient::reports);
         script = exchange -> {
@@ -158,7 +158,7 @@ class HttpLinkTest {
     void oneBadReportDoesNotHideTheOthers() throws LinkFault {
         String listed = "{'reports':[7,{'id':'a'},{'id':'b','kind':'booked','reference':'F-1'}]}";
         script = exchange -> answer(exchange, 200, listed.replace('\'', '"'));
-        HttpLink link = link(Duration.ofMinutes(1));
+        HttpFinanceLink link = link(Duration.ofMinutes(1));
         assertThat(link.reports()).containsExactly(new Garbled("a"), new Booked("b", "F-1"));
         script = exchange -> answer(exchange, 200, "[]");
         assertFault(Kind.BAD_ANSWER, link::reports);

@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  * mark is either still hidden or was delivered, also if the receiver has taken it away since. The marks stand in the folder itself,
  * and hold for a node that is restored or replaced.
  */
-final class FolderLink implements FinanceLink {
+final class FolderFinanceLink implements FinanceLink {
     private static final String JSON = ".json";
     private static final int MAX_REPORT_BYTES = 16 << 10;
     private static final int MAX_LISTED = 10_000;
@@ -64,7 +64,7 @@ final class FolderLink implements FinanceLink {
      * @param clock the one by which files are dated
      * @param observer lets a test crash at a moment
      */
-    FolderLink(Path folder, InstantSource clock, Consumer<Moment> observer) {
+    FolderFinanceLink(Path folder, InstantSource clock, Consumer<Moment> observer) {
         this.outgoing = folder.resolve("outgoing");
         this.incoming = folder.resolve("incoming");
         this.answered = folder.resolve("answered");
@@ -120,7 +120,7 @@ final class FolderLink implements FinanceLink {
         requireMounted();
         try (Stream<Path> listed = Files.list(incoming)) {
             List<FinanceReport> reports = new ArrayList<>();
-            for (Path file : listed.filter(FolderLink::isReport)
+            for (Path file : listed.filter(FolderFinanceLink::isReport)
                     .limit(MAX_LISTED)
                     .sorted()
                     .toList()) {
