@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.invoices;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
@@ -73,6 +74,7 @@ public final class InvoiceOperations {
     public record InvoiceView(
             InvoiceDocument document,
             Hash agreement,
+            YearMonth period,
             InvoiceProgress progress,
             Optional<InvoiceId> credits,
             List<InvoiceId> creditNotes,

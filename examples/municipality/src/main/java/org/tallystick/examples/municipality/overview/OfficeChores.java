@@ -36,24 +36,8 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
     private static final String NETTINGS = "select id from ledger_agreement_settlements"
             + " where state = 'PROPOSED' and by_name <> ? and (plan_payer_name = ? or plan_payee_name = ?)";
 
-    List<Chore> all() {
-        if (!viewer.signsTerms()) {
-            return List.of();
-        }
-        List<Content> orders = viewer.isBudgetHolder() ? openOrders() : List.of();
-        List<Chore> chores = new ArrayList<>(terms(orders));
-        overdue(ChoreKind.CHASE_OVERDUE, entry -> entry.id().supplier().equals(viewer.party()))
-                .ifPresent(chores::add);
-        if (viewer.isBudgetHolder()) {
-            chores.addAll(approvals(orders));
-            chores.addAll(nettings(orders));
-            budget(orders).ifPresent(chores::add);
-            unpaid(orders).ifPresent(chores::add);
-        }
-        return chores;
-    }
-
-    private List<Content> openOrders() {
+    /** The orders of the budget holders that have not ended. */
+static List<Content> openOrders(Organisation organisation) {
         Kit kit = organisation.kit();
         return kit
                 .lists()
@@ -66,6 +50,22 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
                 .stream()
                 .flatMap(order -> kit.orders().find(order).stream())
                 .toList();
+    }
+
+    List<Chore> all(List<Content> orders) {
+        if (!viewer.signsTerms()) {
+            return List.of();
+        }
+        List<Chore> chores = new ArrayList<>(terms(orders));
+        overdue(ChoreKind.CHASE_OVERDUE, entry -> entry.id().supplier().equals(viewer.party()))
+                .ifPresent(chores::add);
+        if (viewer.isBudgetHolder()) {
+            chores.addAll(approvals(orders));
+            chores.addAll(nettings(orders));
+            budget(orders).ifPresent(chores::add);
+            unpaid(orders).ifPresent(chores::add);
+        }
+        return chores;
     }
 
     private static <C extends Call<?>> Stream<C> calls(List<Content> orders, Class<C> type) {

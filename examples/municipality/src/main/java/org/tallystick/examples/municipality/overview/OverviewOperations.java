@@ -79,8 +79,13 @@ public final class OverviewOperations {
         ACCEPT
     }
 
-    /** The step that is next, and whether the caller can begin it. */
-    public record NextStep(FirstStep step, boolean isYours) {}
+    /**
+     * The step that is next.
+     *
+     * @param isYours whether the caller can begin it
+     * @param order one that takes this step, and is not yet carried out
+     */
+    public record NextStep(FirstStep step, boolean isYours, Optional<Hash> order) {}
 
     /** What can wait for a person, the most urgent first. */
     public enum ChoreKind {

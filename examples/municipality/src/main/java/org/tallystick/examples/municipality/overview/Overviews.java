@@ -6,10 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Request;
+import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
+import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
+import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.examples.municipality.Organisation;
@@ -32,9 +37,10 @@ record Overviews(Organisation organisation, Agreements agreements) {
         List<Integer> years = portfolio.years(today);
         int year = chosen.filter(years::contains).orElse(today.getYear());
         BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
+        List<Content> orders = viewer.isBudgetHolder() ? OfficeChores.openOrders(organisation) : List.of();
         List<Chore> waiting = Stream.of(
                         new WorkChores(portfolio, today).of(new WaitingWork(organisation).of(request)),
-                        new OfficeChores(organisation, agreements, viewer, portfolio).all(),
+                        new OfficeChores(organisation, agreements, viewer, portfolio).all(orders),
                         viewer.keepsBooks() ? choresOf(books) : List.<Chore>of())
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Chore::kind)
@@ -51,7 +57,7 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 portfolio.figures(today, year),
                 waiting,
                 viewer.keepsBooks() ? (int) (books.last() - books.handled()) : 0,
-                nextStep(viewer, portfolio));
+                nextStep(viewer, portfolio, orders));
     }
 
     private List<Chore> choresOf(BookProgress books) {
@@ -64,20 +70,25 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 .toList();
     }
 
-    private Optional<NextStep> nextStep(Viewer viewer, Portfolio portfolio) {
+    private Optional<NextStep> nextStep(Viewer viewer, Portfolio portfolio, List<Content> orders) {
         if (!portfolio.invoices().isEmpty()) {
             return Optional.empty();
         } else if (!portfolio.work().isEmpty()) {
-            return Optional.of(new NextStep(FirstStep.ACCEPT, false));
+            return Optional.of(new NextStep(FirstStep.ACCEPT, false, Optional.empty()));
         } else if (!portfolio.agreements().isEmpty()) {
             boolean supplies = portfolio.agreements().stream().anyMatch(agreement -> !agreement.isClient());
-            return Optional.of(new NextStep(FirstStep.STATE, supplies));
+            return Optional.of(new NextStep(FirstStep.STATE, supplies, Optional.empty()));
         } else if (agreements.idsOf(viewer.party()).stream().anyMatch(this::isProposed)) {
-            return Optional.of(new NextStep(FirstStep.SIGN, false));
+            return Optional.of(new NextStep(FirstStep.SIGN, false, orderWith(SignTerms.class, orders)));
         }
         boolean isPublished = agreements.directory().versionOf(viewer.party()) > 0;
         FirstStep step = isPublished ? FirstStep.PROPOSE : FirstStep.PARTICULARS;
-        return Optional.of(new NextStep(step, viewer.isBudgetHolder()));
+Optional<Hash> order = orderWith(isPublished ? ProposeTerms.class : PublishParticulars.class, orders);
+        return Optional.of(new NextStep(step, viewer.isBudgetHolder(), order));
+    }
+
+    private static Optional<Hash> orderWith(Class<? extends Call<?>> call, List<Content> orders) {
+        return orders.stream().filter(order -> !order.calls(call).isEmpty()).map(order -> order.summary().order()).findFirst();
     }
 
     private boolean isProposed(Hash agreement) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
 import org.tallystick.examples.municipality.Organisation;
@@ -27,19 +28,22 @@ class OverviewsTest {
     void aNewcomerIsLedStepByStepToAFirstInvoice() {
         BenchOrganisation client = region.organisation("waterdam");
         AccountId holder = client.budgetHolder(0);
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PARTICULARS, true));
-        assertThat(nextStep(client, client.teamLead())).contains(new NextStep(FirstStep.PARTICULARS, false));
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PARTICULARS, true, Optional.empty()));
+        assertThat(nextStep(client, client.teamLead())).contains(new NextStep(FirstStep.PARTICULARS, false, Optional.empty()));
 
         OfferedTerms offer = BenchDeal.terms(region).build();
         BenchOrganisation supplier = region.organisation("rivierstad");
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PROPOSE, true));
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PROPOSE, true, Optional.empty()));
 
-        client.carryOut(new ProposeAgreement(offer));
+        Draft order = client.call(holder, new ProposeAgreement(offer));
+        assertThat(nextStep(client, holder)).flatMap(NextStep::order).contains(order.draftOrder());
+
+        client.approve(order);
         assertThat(nextStep(client, holder)).map(NextStep::step).contains(FirstStep.SIGN);
 
         supplier.carryOut(BenchTerms.signing(offer));
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.STATE, false));
-        assertThat(nextStep(supplier, supplier.teamLead())).contains(new NextStep(FirstStep.STATE, true));
+        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.STATE, false, Optional.empty()));
+        assertThat(nextStep(supplier, supplier.teamLead())).contains(new NextStep(FirstStep.STATE, true, Optional.empty()));
 
         BenchDeal deal = new BenchDeal(region, client, supplier, offer);
         deal.accepted(deal.hours(2, 10));

@@ -37,6 +37,7 @@ import { t } from './texts.js';
  * @typedef {object} InvoiceView
  * @property {InvoiceDocument} document
  * @property {string} agreement
+ * @property {string} period
  * @property {Progress} progress
  * @property {InvoiceId} [credits]
  * @property {InvoiceId[]} creditNotes
@@ -76,7 +77,7 @@ export async function drawInvoice({ supplier, year, number }) {
 }
 
 /** @param {InvoiceView} view */
-function relations({ agreement, progress, credits, creditNotes }) {
+function relations({ agreement, period, progress, credits, creditNotes }) {
   /** @param {InvoiceId} id */
   const linkTo = (id) => link(invoicePath(id), printedNumber(id));
   return el(
@@ -84,6 +85,7 @@ function relations({ agreement, progress, credits, creditNotes }) {
     row(
       progressBadge(progress, Boolean(credits)),
       link(pathInRole('agreement', { id: agreement }), t('invoice.toAgreement')),
+      link(pathInRole('period', { agreement, period }), t('invoice.toStatements')),
       credits && el('span', t('sheet.credits'), ' ', linkTo(credits)),
       creditNotes.length > 0 && el('span', t('invoice.creditedBy'), ' ', commas(creditNotes.map(linkTo))),
     ),
@@ -113,8 +115,8 @@ function proofCard(id, view) {
 /** @param {Acceptance[]} works */
 function acceptances(works) {
   const headings = [t('proof.work'), t('sheet.amount'), t('proof.approved'), t('proof.accepted')];
-  const rows = works.map(({ work, amount, approved, accepted, silenceSince }, index) => [
-    link(pathInRole('statement', { id: work }), t('proof.workNumber', { place: index + 1 })),
+  const rows = works.map(({ amount, approved, accepted, silenceSince }, index) => [
+    t('proof.workNumber', { place: index + 1 }),
     formatMoney(amount),
     formatMoment(approved),
     silenceSince ? t('proof.bySilence', { accepted, noticed: silenceSince }) : formatMoment(accepted),

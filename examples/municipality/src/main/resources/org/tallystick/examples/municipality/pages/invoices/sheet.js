@@ -77,7 +77,7 @@ function references(invoice) {
   const { agreement, version, title, routing, booking } = invoice.references;
   const pairs = [
     [t('sheet.agreement'), t('sheet.titleAndVersion', { title, version })],
-    [t('sheet.contractNumber'), agreement],
+    [t('sheet.contractNumber'), el('span.invoice-id', agreement)],
     [t('sheet.period'), t('sheet.fromTo', { first: invoice.dates.first, last: invoice.dates.last })],
     [t('sheet.routing'), routing],
     [t('sheet.booking'), booking],

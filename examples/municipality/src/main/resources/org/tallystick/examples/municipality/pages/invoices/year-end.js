@@ -63,10 +63,11 @@ export async function drawYearEnd({ year }) {
 function sharesCard(name, rows, values) {
   /** @type {(...parts: (typeof CERTAIN[number] | typeof UNCERTAIN[number])[]) => string} */
   const total = (...parts) => formatMoney(sum(rows.flatMap((share) => parts.map((part) => share[part]))));
+  const shown = [...CERTAIN, ...UNCERTAIN].filter((part) => part !== 'prepared' || !rows[0].isClient);
   /** @type {Column<YearShare>[]} */
   const columns = [
     { title: t('sheet.agreement'), value: (share) => share.title, show: agreementCell },
-    ...[...CERTAIN, ...UNCERTAIN].map((part) =>
+    ...shown.map((part) =>
       moneyColumn(t(`share.${part}`, values), (/** @type {YearShare} */ share) => share[part]),
     ),
     { title: t('yearEnd.cutOff'), value: (share) => share.cutOff, show: cutOffCell },

@@ -2,7 +2,7 @@
 import { badge, card, el, linkButton, pathInRole } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** @typedef {{step: keyof typeof SCREENS, isYours: boolean}} NextStep */
+/** @typedef {{step: keyof typeof SCREENS, isYours: boolean, order?: string}} NextStep */
 
 /** The steps in their order, each with the screen on which it is taken or followed. */
 const SCREENS = {
@@ -36,8 +36,10 @@ export function firstStepsCard(next) {
 }
 
 /** @param {NextStep} next */
-function instructions({ step, isYours }) {
-  if (!isYours && RESERVED.includes(step)) {
+function instructions({ step, isYours, order }) {
+  if (order) {
+    return [el('p', t('start.ordered')), linkButton(pathInRole('order', { id: order }), t('start.toOrder'))];
+  } else if (!isYours && RESERVED.includes(step)) {
     return el('p', t(`stepOfOthers.${step}`));
   }
   const button = linkButton(pathInRole(SCREENS[step]), t(`stepButton.${step}`), { primary: isYours });

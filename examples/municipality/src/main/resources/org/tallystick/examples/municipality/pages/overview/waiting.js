@@ -43,7 +43,7 @@ function pathOf({ kind, subject, period }) {
       return pathInRole('organisation');
     case 'REFUSED_ENTRIES':
     case 'STUCK_ENTRIES':
-      return pathInRole('deliveries');
+      return pathInRole('books');
     case 'PAY_OVERDUE':
     case 'SIGN_NETTING':
     case 'FETCH_TRANSFERS':

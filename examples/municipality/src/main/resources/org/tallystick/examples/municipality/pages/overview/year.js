@@ -2,11 +2,12 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { AgreementFigures } from './figures.js' */
 /** @import { Overview } from './overview.js' */
-import { card, el, fill, formatMoney, formatShortMonth, keyFigures, lineChart } from '../kit/kit.js';
+import { card, el, fill, formatMoney, keyFigures, language, lineChart } from '../kit/kit.js';
 import { MONTHS, runningTotals } from './figures.js';
 import { t } from './texts.js';
 
 const STAGES = /** @type {const} */ (['done', 'billed', 'paid']);
+const MONTH_NAME = new Intl.DateTimeFormat(language, { month: 'short', timeZone: 'UTC' });
 
 /**
  * @param {'client' | 'supplier'} side
@@ -84,7 +85,7 @@ function chart(title, agreements, { year, today }, limit) {
     title,
     summary: t('year.explained'),
     axis: t('year.month'),
-    labels: MONTHS.map((month) => formatShortMonth(`${year}-${String(month).padStart(2, '0')}`)),
+    labels: MONTHS.map((month) => MONTH_NAME.format(Date.UTC(year, month - 1))),
     series: STAGES.map((stage) => ({
       name: t(`standing.${stage}`),
       values: runningTotals(agreements, stage, lastMonth),
