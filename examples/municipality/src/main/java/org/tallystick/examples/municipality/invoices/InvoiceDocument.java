@@ -21,7 +21,7 @@ public record InvoiceDocument(
         Trader seller,
         Trader buyer,
         References references,
-        List<Item> lines,
+        List<InvoiceItem> lines,
         Tax tax,
         long net,
         long vat) {
@@ -34,7 +34,7 @@ public record InvoiceDocument(
     public record Dates(LocalDate issued, LocalDate due, LocalDate first, LocalDate last) {}
 
     /** The register that has given an organisation its number. */
-    public enum Register {
+    public enum NumberRegister {
         /** Organisatie-identificatienummer, of 20 digits. */
         OIN,
         /** The chamber of commerce, 8 digits. */
@@ -47,7 +47,7 @@ public record InvoiceDocument(
             String street,
             String postcode,
             String town,
-            Register register,
+            NumberRegister register,
             String registration,
             String vatNumber,
             String iban) {}
@@ -93,7 +93,7 @@ public record InvoiceDocument(
      * @param rounding what the amount has more than quantity times price. It is a cent or none, and only in a credit note: all
      *     credits of a line must add up to what was billed
      */
-    public record Item(String name, String unit, long hundredths, long price, long rounding, long amount) {}
+    public record InvoiceItem(String name, String unit, long hundredths, long price, long rounding, long amount) {}
 
     /** Whether this document lowers a debt. */
     public boolean isCreditNote() {

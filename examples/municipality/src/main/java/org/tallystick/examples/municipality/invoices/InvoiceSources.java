@@ -15,9 +15,9 @@ import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.Unit;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Category;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Dates;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Item;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.InvoiceItem;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.NumberRegister;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Register;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Tax;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars supplier, Particulars client) {
     /** Has a line for each item of each statement, since the contract has rounded each of these. */
     InvoiceDocument document() {
-        List<Item> lines = row.works().stream()
+        List<InvoiceItem> lines = row.works().stream()
                 .flatMap(work -> work.priced().stream())
                 .map(this::line)
                 .toList();
@@ -43,7 +43,7 @@ record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars
                 row.tax().units());
     }
 
-    private Item line(PricedItem priced) {
+    private InvoiceItem line(PricedItem priced) {
         WorkItem item = priced.item();
         boolean isRate = item.kind() == ItemKind.RATE;
         String name = isRate
@@ -52,7 +52,8 @@ record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars
         Unit unit = isRate ? wording.rates().get(item.index()).unit() : Unit.PIECE;
         long amount = priced.amount().units();
         long rounding = amount - item.at(priced.price()).units();
-        return new Item(name, unit.code(), item.hundredths(), priced.price().units(), rounding, amount);
+        return new InvoiceItem(
+                name, unit.code(), item.hundredths(), priced.price().units(), rounding, amount);
     }
 
     private String booking() {
@@ -67,7 +68,7 @@ record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars
                 party.street(),
                 party.postcode(),
                 party.city(),
-                party.kind() == NumberKind.OIN ? Register.OIN : Register.KVK,
+                party.kind() == NumberKind.OIN ? NumberRegister.OIN : NumberRegister.KVK,
                 party.number(),
                 party.vatNumber(),
                 party.iban());

@@ -76,7 +76,7 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
         return new InvoiceView(
                 invoices.document(id),
                 row.agreement(),
-row.period(),
+                row.period(),
                 all.stream()
                         .filter(each -> each.entry().id().equals(id))
                         .map(InvoiceStanding::progress)

@@ -33,7 +33,7 @@ public final class InvoicesPart {
         application.index("ledger_agreement_dues", "supplier_name", "year_", "number");
         application.index("ledger_agreement_works", "client_name");
         application.index("ledger_agreement_works", "supplier_name");
-        application.every(BILLING_PAUSE, new Billing(organisation)::run);
+        application.every(BILLING_PAUSE, new BillingTask(organisation)::run);
         application.read(
                 ListInvoices.class, readers, (list, request) -> views.list(organisation.partyOf(request), list));
         application.read(

@@ -38,7 +38,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
             String counterpart) {}
 
     /** The first and last version of an agreement in which a party is client or supplier. */
-    private record Membership(Hash agreement, int first, int last) {}
+    private record PartyVersions(Hash agreement, int first, int last) {}
 
     /** In the order of their titles. */
     public List<PartyAgreement> of(Party party) {
@@ -48,7 +48,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
                 .lists()
                 .select(
                         VERSIONS,
-                        row -> new Membership(Hash.fromHex(row.getString(1)), row.getInt(2), row.getInt(3)),
+                        row -> new PartyVersions(Hash.fromHex(row.getString(1)), row.getInt(2), row.getInt(3)),
                         party.name(),
                         party.name())
                 .stream()
@@ -58,7 +58,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
                 .toList();
     }
 
-    private PartyAgreement read(Party party, Membership membership, Map<Party, String> names) {
+    private PartyAgreement read(Party party, PartyVersions membership, Map<Party, String> names) {
         Kit kit = organisation.kit();
         AgreementRow row = kit.query(new AgreementOf(membership.agreement())).orElseThrow();
         AgreementTerms terms = kit.query(new TermsOf(membership.agreement(), membership.last()))

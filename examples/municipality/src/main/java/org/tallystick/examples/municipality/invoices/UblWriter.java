@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import javax.xml.stream.XMLStreamException;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Category;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Item;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.InvoiceItem;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.NumberRegister;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Register;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
 /**
@@ -107,7 +107,7 @@ public final class UblWriter {
     }
 
     private void party(Trader trader) throws XMLStreamException {
-        String scheme = trader.register() == Register.OIN ? "0190" : "0106";
+        String scheme = trader.register() == NumberRegister.OIN ? "0190" : "0106";
         xml.group("cac:Party", () -> {
             xml.text("cbc:EndpointID", "schemeID", scheme, trader.registration());
             xml.group("cac:PostalAddress", () -> {
@@ -182,7 +182,7 @@ public final class UblWriter {
         });
     }
 
-    private void line(int number, Item item) throws XMLStreamException {
+    private void line(int number, InvoiceItem item) throws XMLStreamException {
         boolean isCredit = document.isCreditNote();
         xml.group(isCredit ? "cac:CreditNoteLine" : "cac:InvoiceLine", () -> {
             xml.text("cbc:ID", Integer.toString(number));

@@ -22,8 +22,8 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.invoices.InvoiceBook.InvoiceEntry;
 import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreement;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
+import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.model.Hash;
 
 /**
@@ -37,7 +37,7 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
             + " where state = 'PROPOSED' and by_name <> ? and (plan_payer_name = ? or plan_payee_name = ?)";
 
     /** The orders of the budget holders that have not ended. */
-static List<Content> openOrders(Organisation organisation) {
+    static List<Content> openOrders(Organisation organisation) {
         Kit kit = organisation.kit();
         return kit
                 .lists()
@@ -52,11 +52,11 @@ static List<Content> openOrders(Organisation organisation) {
                 .toList();
     }
 
-    List<Chore> all(List<Content> orders) {
+    List<WaitingChore> all(List<Content> orders) {
         if (!viewer.signsTerms()) {
             return List.of();
         }
-        List<Chore> chores = new ArrayList<>(terms(orders));
+        List<WaitingChore> chores = new ArrayList<>(terms(orders));
         overdue(ChoreKind.CHASE_OVERDUE, entry -> entry.id().supplier().equals(viewer.party()))
                 .ifPresent(chores::add);
         if (viewer.isBudgetHolder()) {
@@ -72,23 +72,23 @@ static List<Content> openOrders(Organisation organisation) {
         return orders.stream().flatMap(order -> order.calls(type).stream());
     }
 
-    private List<Chore> approvals(List<Content> orders) {
+    private List<WaitingChore> approvals(List<Content> orders) {
         return orders.stream()
                 .map(Content::summary)
                 .filter(order -> order.state() == Standing.PREPARED)
                 .filter(order ->
                         !order.preparer().map(by -> by.staff().person()).equals(viewer.person()))
-                .map(order -> Chore.about(ChoreKind.APPROVE_ORDER, Optional.of(order.order()), order.kind(), 0))
+                .map(order -> WaitingChore.about(ChoreKind.APPROVE_ORDER, Optional.of(order.order()), order.kind(), 0))
                 .toList();
     }
 
-    private List<Chore> terms(List<Content> orders) {
+    private List<WaitingChore> terms(List<Content> orders) {
         Set<TermsId> signing = calls(orders, SignTerms.class)
                 .map(sign -> new TermsId(sign.agreement(), sign.version()))
                 .collect(Collectors.toSet());
         return agreements.awaiting(viewer.party()).stream()
                 .filter(id -> !signing.contains(id))
-                .map(id -> Chore.about(
+                .map(id -> WaitingChore.about(
                         ChoreKind.SIGN_TERMS,
                         Optional.of(id.agreement()),
                         agreements.titleOf(id.agreement(), id.version()).orElse(""),
@@ -96,7 +96,7 @@ static List<Content> openOrders(Organisation organisation) {
                 .toList();
     }
 
-    private List<Chore> nettings(List<Content> orders) {
+    private List<WaitingChore> nettings(List<Content> orders) {
         Set<Long> signing = calls(orders, SettleInvoices.class)
                 .map(SettleInvoices::settlement)
                 .collect(Collectors.toSet());
@@ -105,7 +105,7 @@ static List<Content> openOrders(Organisation organisation) {
                 .filter(number -> !signing.contains(number))
                 .map(number ->
                         organisation.kit().query(new SettlementOf(number)).orElseThrow())
-                .map(netting -> Chore.about(
+                .map(netting -> WaitingChore.about(
                         ChoreKind.SIGN_NETTING,
                         Optional.empty(),
                         agreements.directory().nameOf(netting.by()),
@@ -113,7 +113,7 @@ static List<Content> openOrders(Organisation organisation) {
                 .toList();
     }
 
-    private Optional<Chore> budget(List<Content> orders) {
+    private Optional<WaitingChore> budget(List<Content> orders) {
         int year = organisation.today().getYear();
         boolean isNeeded = portfolio.agreements().stream()
                 .filter(agreement -> agreement.isClient() && !agreement.isTransferred())
@@ -123,10 +123,10 @@ static List<Content> openOrders(Organisation organisation) {
         boolean isSet =
                 organisation.kit().query(new YearBudgetOf(viewer.party(), year)).isPresent()
                         || calls(orders, SetYearBudget.class).anyMatch(set -> set.year() == year);
-        return isNeeded && !isSet ? Optional.of(Chore.of(ChoreKind.SET_BUDGET, 1, 0)) : Optional.empty();
+        return isNeeded && !isSet ? Optional.of(WaitingChore.of(ChoreKind.SET_BUDGET, 1, 0)) : Optional.empty();
     }
 
-    private Optional<Chore> unpaid(List<Content> orders) {
+    private Optional<WaitingChore> unpaid(List<Content> orders) {
         Set<InvoiceId> paying = calls(orders, SettleInvoices.class)
                 .flatMap(settle -> settle.plan().invoices().stream())
                 .collect(Collectors.toSet());
@@ -134,10 +134,11 @@ static List<Content> openOrders(Organisation organisation) {
                 ChoreKind.PAY_OVERDUE, entry -> entry.client().equals(viewer.party()) && !paying.contains(entry.id()));
     }
 
-    private Optional<Chore> overdue(ChoreKind kind, Predicate<InvoiceEntry> counts) {
+    private Optional<WaitingChore> overdue(ChoreKind kind, Predicate<InvoiceEntry> counts) {
         return portfolio.invoices().stream()
                 .filter(invoice -> invoice.overdue() > 0 && counts.test(invoice.entry()))
-                .map(invoice -> Chore.of(kind, 1, invoice.overdue()))
-                .reduce((some, more) -> Chore.of(kind, some.count() + more.count(), some.cents() + more.cents()));
+                .map(invoice -> WaitingChore.of(kind, 1, invoice.overdue()))
+                .reduce((some, more) ->
+                        WaitingChore.of(kind, some.count() + more.count(), some.cents() + more.cents()));
     }
 }

@@ -32,7 +32,7 @@ public final class OverviewOperations {
             List<Integer> years,
             Optional<YearBudget> budget,
             List<AgreementFigures> agreements,
-            List<Chore> waiting,
+            List<WaitingChore> waiting,
             int undelivered,
             Optional<NextStep> nextStep) {}
 
@@ -49,7 +49,7 @@ public final class OverviewOperations {
             boolean isClient,
             AgreementPhase phase,
             boolean isTransferred,
-            Figures figures,
+            AgreementSums figures,
             List<MonthFigures> months) {}
 
     /**
@@ -59,14 +59,14 @@ public final class OverviewOperations {
      * @param disputed disputed or outdated, and not yet corrected
      * @param byOthers done for or by the party whose place the caller's has taken
      */
-    public record Figures(
+    public record AgreementSums(
             long agreed, long done, long awaiting, long disputed, long billed, long paid, long byOthers, long left) {}
 
     /** The work of the period that begins in a month, from 1, and how much of it is billed and paid by now. */
     public record MonthFigures(int month, long done, long billed, long paid) {}
 
     /** The steps from nothing to a first invoice. */
-    public enum FirstStep {
+    public enum StartingStep {
         /** Publish the organisation's particulars. */
         PARTICULARS,
         /** Propose terms, or wait for a proposal. */
@@ -85,7 +85,7 @@ public final class OverviewOperations {
      * @param isYours whether the caller can begin it
      * @param order one that takes this step, and is not yet carried out
      */
-    public record NextStep(FirstStep step, boolean isYours, Optional<Hash> order) {}
+    public record NextStep(StartingStep step, boolean isYours, Optional<Hash> order) {}
 
     /** What can wait for a person, the most urgent first. */
     public enum ChoreKind {
@@ -133,7 +133,7 @@ public final class OverviewOperations {
      * @param period of statements, by its first month
      * @param day the last day to act, if there is one
      */
-    public record Chore(
+    public record WaitingChore(
             ChoreKind kind,
             Optional<Hash> subject,
             String title,
@@ -141,12 +141,12 @@ public final class OverviewOperations {
             int count,
             long cents,
             Optional<LocalDate> day) {
-        static Chore of(ChoreKind kind, int count, long cents) {
-            return new Chore(kind, Optional.empty(), "", Optional.empty(), count, cents, Optional.empty());
+        static WaitingChore of(ChoreKind kind, int count, long cents) {
+            return new WaitingChore(kind, Optional.empty(), "", Optional.empty(), count, cents, Optional.empty());
         }
 
-        static Chore about(ChoreKind kind, Optional<Hash> subject, String title, long cents) {
-            return new Chore(kind, subject, title, Optional.empty(), 1, cents, Optional.empty());
+        static WaitingChore about(ChoreKind kind, Optional<Hash> subject, String title, long cents) {
+            return new WaitingChore(kind, subject, title, Optional.empty(), 1, cents, Optional.empty());
         }
     }
 }

@@ -20,11 +20,11 @@ import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.books.BooksBacklog;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
-import org.tallystick.examples.municipality.overview.OverviewOperations.FirstStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
+import org.tallystick.examples.municipality.overview.OverviewOperations.StartingStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.work.WaitingWork;
 import org.tallystick.model.Hash;
 
@@ -38,14 +38,14 @@ record Overviews(Organisation organisation, Agreements agreements) {
         int year = chosen.filter(years::contains).orElse(today.getYear());
         BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
         List<Content> orders = viewer.isBudgetHolder() ? OfficeChores.openOrders(organisation) : List.of();
-        List<Chore> waiting = Stream.of(
+        List<WaitingChore> waiting = Stream.of(
                         new WorkChores(portfolio, today).of(new WaitingWork(organisation).of(request)),
                         new OfficeChores(organisation, agreements, viewer, portfolio).all(orders),
-                        viewer.keepsBooks() ? choresOf(books) : List.<Chore>of())
+                        viewer.keepsBooks() ? choresOf(books) : List.<WaitingChore>of())
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing(Chore::kind)
+                .sorted(Comparator.comparing(WaitingChore::kind)
                         .thenComparing(chore -> chore.day().orElse(LocalDate.MAX))
-                        .thenComparing(Chore::title)
+                        .thenComparing(WaitingChore::title)
                         .thenComparing(
                                 chore -> chore.period().map(YearMonth::toString).orElse("")))
                 .toList();
@@ -60,12 +60,12 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 nextStep(viewer, portfolio, orders));
     }
 
-    private List<Chore> choresOf(BookProgress books) {
+    private List<WaitingChore> choresOf(BookProgress books) {
         BooksBacklog backlog = BooksBacklog.of(organisation);
         return Stream.of(
-                        Chore.of(ChoreKind.REFUSED_ENTRIES, (int) books.aside(), 0),
-                        Chore.of(ChoreKind.FETCH_TRANSFERS, backlog.transfers(), backlog.cents()),
-                        Chore.of(ChoreKind.CLEAR_DISCREPANCIES, backlog.discrepancies(), 0))
+                        WaitingChore.of(ChoreKind.REFUSED_ENTRIES, (int) books.aside(), 0),
+                        WaitingChore.of(ChoreKind.FETCH_TRANSFERS, backlog.transfers(), backlog.cents()),
+                        WaitingChore.of(ChoreKind.CLEAR_DISCREPANCIES, backlog.discrepancies(), 0))
                 .filter(chore -> chore.count() > 0)
                 .toList();
     }
@@ -74,21 +74,24 @@ record Overviews(Organisation organisation, Agreements agreements) {
         if (!portfolio.invoices().isEmpty()) {
             return Optional.empty();
         } else if (!portfolio.work().isEmpty()) {
-            return Optional.of(new NextStep(FirstStep.ACCEPT, false, Optional.empty()));
+            return Optional.of(new NextStep(StartingStep.ACCEPT, false, Optional.empty()));
         } else if (!portfolio.agreements().isEmpty()) {
             boolean supplies = portfolio.agreements().stream().anyMatch(agreement -> !agreement.isClient());
-            return Optional.of(new NextStep(FirstStep.STATE, supplies, Optional.empty()));
+            return Optional.of(new NextStep(StartingStep.STATE, supplies, Optional.empty()));
         } else if (agreements.idsOf(viewer.party()).stream().anyMatch(this::isProposed)) {
-            return Optional.of(new NextStep(FirstStep.SIGN, false, orderWith(SignTerms.class, orders)));
+            return Optional.of(new NextStep(StartingStep.SIGN, false, orderWith(SignTerms.class, orders)));
         }
         boolean isPublished = agreements.directory().versionOf(viewer.party()) > 0;
-        FirstStep step = isPublished ? FirstStep.PROPOSE : FirstStep.PARTICULARS;
-Optional<Hash> order = orderWith(isPublished ? ProposeTerms.class : PublishParticulars.class, orders);
+        StartingStep step = isPublished ? StartingStep.PROPOSE : StartingStep.PARTICULARS;
+        Optional<Hash> order = orderWith(isPublished ? ProposeTerms.class : PublishParticulars.class, orders);
         return Optional.of(new NextStep(step, viewer.isBudgetHolder(), order));
     }
 
     private static Optional<Hash> orderWith(Class<? extends Call<?>> call, List<Content> orders) {
-        return orders.stream().filter(order -> !order.calls(call).isEmpty()).map(order -> order.summary().order()).findFirst();
+        return orders.stream()
+                .filter(order -> !order.calls(call).isEmpty())
+                .map(order -> order.summary().order())
+                .findFirst();
     }
 
     private boolean isProposed(Hash agreement) {

@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreem
 import org.tallystick.examples.municipality.invoices.WorkSums;
 import org.tallystick.examples.municipality.invoices.WorkSums.WorkSum;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Figures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.model.Hash;
 
@@ -67,14 +67,14 @@ record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work,
                 .toList();
     }
 
-    private Figures totals(PartyAgreement agreement, List<InvoiceEntry> billed) {
+    private AgreementSums totals(PartyAgreement agreement, List<InvoiceEntry> billed) {
         List<WorkSum> sums = workOf(agreement);
         long done = total(sums, WorkSum::isDone);
         AgreementRow row = agreement.row();
         long agreed = agreement.isTransferred() ? done : row.maximum().units();
         // Only after a transfer has the agreement work that is not this party's.
         long left = agreement.hasTakenOver() ? Math.min(row.left().units(), agreed - done) : agreed - done;
-        return new Figures(
+        return new AgreementSums(
                 agreed,
                 done,
                 total(sums, sum -> sum.state().awaitsClient()),

@@ -12,24 +12,26 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Cycle;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreement;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
+import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.work.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
 /** Names the statements and credits that wait for a person, and the periods that lack one. For one request. */
 record WorkChores(Portfolio portfolio, LocalDate today) {
-    List<Chore> of(List<WorkTask> tasks) {
+    List<WaitingChore> of(List<WorkTask> tasks) {
         Map<Hash, String> titles =
                 portfolio.agreements().stream().collect(Collectors.toMap(PartyAgreement::id, PartyAgreement::title));
-        Stream<Chore> stated = tasks.stream().map(task -> chore(task, titles.getOrDefault(task.agreement(), "")));
-        Stream<Chore> missing = portfolio.agreements().stream().flatMap(agreement -> unstated(agreement).stream());
+        Stream<WaitingChore> stated =
+                tasks.stream().map(task -> chore(task, titles.getOrDefault(task.agreement(), "")));
+        Stream<WaitingChore> missing =
+                portfolio.agreements().stream().flatMap(agreement -> unstated(agreement).stream());
         return Stream.concat(stated, missing).toList();
     }
 
     /** The last day is the last whole one: on the next, silence accepts at the hour of the notice. */
-    private static Chore chore(WorkTask task, String title) {
-        return new Chore(
+    private static WaitingChore chore(WorkTask task, String title) {
+        return new WaitingChore(
                 kindOf(task),
                 Optional.of(task.agreement()),
                 title,
@@ -53,7 +55,7 @@ record WorkChores(Portfolio portfolio, LocalDate today) {
     }
 
     /** Reminds of the period that has just ended. Milestones and care have no rhythm. */
-    private Optional<Chore> unstated(PartyAgreement agreement) {
+    private Optional<WaitingChore> unstated(PartyAgreement agreement) {
         AgreementTerms terms = agreement.terms();
         AgreementRow row = agreement.row();
         Cycle cycle = terms.cycle();
@@ -69,7 +71,7 @@ record WorkChores(Portfolio portfolio, LocalDate today) {
         if (!isSupplier || !hasRhythm || !hasRun || !isOpen || isStated) {
             return Optional.empty();
         }
-        return Optional.of(new Chore(
+        return Optional.of(new WaitingChore(
                 ChoreKind.STATE_WORK,
                 Optional.of(agreement.id()),
                 agreement.title(),

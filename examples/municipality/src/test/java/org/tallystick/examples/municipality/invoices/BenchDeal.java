@@ -118,7 +118,7 @@ public record BenchDeal(BenchRegion region, BenchOrganisation client, BenchOrgan
 
     /** Runs the supplier's task for billing once. */
     public void runBilling() {
-        new Billing(supplier.organisation()).run(supplier.clerk());
+        new BillingTask(supplier.organisation()).run(supplier.clerk());
     }
 
     /** A side notes that it has paid or received cents of an invoice. */

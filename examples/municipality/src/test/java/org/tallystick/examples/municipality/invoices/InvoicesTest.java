@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.agreements.Wording.Unit;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.story.InvoiceCheck;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Item;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.InvoiceItem;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.DownloadInvoice;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
@@ -76,8 +76,8 @@ class InvoicesTest {
                 .isEqualTo(new References(deal.id().toHex(), 1, "Inleen van personeel", "KS100200", "43510 / 610"));
         assertThat(invoice.lines())
                 .containsExactlyInAnyOrder(
-                        new Item("Beleidsadviseur", "HUR", 725, 10_000, 0, 72_500),
-                        new Item("Eindrapport", "C62", 100, 250_000, 0, 250_000));
+                        new InvoiceItem("Beleidsadviseur", "HUR", 725, 10_000, 0, 72_500),
+                        new InvoiceItem("Eindrapport", "C62", 100, 250_000, 0, 250_000));
         assertThat(invoice.total()).isEqualTo(390_225);
     }
 
@@ -112,7 +112,7 @@ class InvoicesTest {
         Invoices invoices = at(deal.client());
         assertThat(invoices.document(second).credits()).contains("2027-00001");
         assertThat(invoices.document(second).lines())
-                .containsExactly(new Item("Beleidsadviseur", "HUR", 50, 8_733, -1, 4_366));
+                .containsExactly(new InvoiceItem("Beleidsadviseur", "HUR", 50, 8_733, -1, 4_366));
         assertThat(InvoiceCheck.faults(invoices.xml(first))).isEmpty();
         assertThat(InvoiceCheck.faults(invoices.xml(second))).isEmpty();
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Category;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Dates;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Item;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.InvoiceItem;
+import org.tallystick.examples.municipality.invoices.InvoiceDocument.NumberRegister;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
-import org.tallystick.examples.municipality.invoices.InvoiceDocument.Register;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Tax;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
@@ -18,7 +18,7 @@ public final class SampleInvoices {
             "Markt 1",
             "3311 AA",
             "Waterdam",
-            Register.OIN,
+            NumberRegister.OIN,
             "00000001001234567000",
             "NL001234567B01",
             "NL91ABNA0417164300");
@@ -27,15 +27,15 @@ public final class SampleInvoices {
             "'t Höfke 2",
             "3351 BB",
             "Rivierstad",
-            Register.KVK,
+            NumberRegister.KVK,
             "12345678",
             "NL007654321B01",
             "NL02ABNA0123456789");
     private static final Dates DATES = new Dates(
             LocalDate.of(2031, 4, 2), LocalDate.of(2031, 5, 2), LocalDate.of(2031, 3, 1), LocalDate.of(2031, 3, 31));
-    private static final List<Item> LINES = List.of(
-            new Item("Beleidsadviseur", "HUR", 3_725, 8_733, 0, 325_304),
-            new Item("Reizen", "KMT", 13_150, 23, 0, 3_025));
+    private static final List<InvoiceItem> LINES = List.of(
+            new InvoiceItem("Beleidsadviseur", "HUR", 3_725, 8_733, 0, 325_304),
+            new InvoiceItem("Reizen", "KMT", 13_150, 23, 0, 3_025));
     private static final long NET = 328_329;
 
     private SampleInvoices() {}

@@ -22,10 +22,10 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Propo
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
 import org.tallystick.examples.municipality.suppliers.BenchSupplier;
 import org.tallystick.model.AccountId;
@@ -37,14 +37,14 @@ class OfficeChoresTest {
     private final BenchOrganisation client = deal.client();
     private final BenchOrganisation supplier = deal.supplier();
 
-    private static List<Chore> chores(BenchOrganisation side, AccountId person) {
+    private static List<WaitingChore> chores(BenchOrganisation side, AccountId person) {
         return side.call(person, new ShowOverview(Optional.empty())).waiting().stream()
                 .filter(chore -> chore.kind() != ChoreKind.STATE_WORK)
                 .toList();
     }
 
     private static List<ChoreKind> kinds(BenchOrganisation side, AccountId person) {
-        return chores(side, person).stream().map(Chore::kind).toList();
+        return chores(side, person).stream().map(WaitingChore::kind).toList();
     }
 
     @Test
@@ -52,7 +52,7 @@ class OfficeChoresTest {
         OfferedTerms offer = BenchDeal.terms(region).words("Tweede", "").build();
         client.carryOut(new ProposeAgreement(offer));
         assertThat(chores(supplier, supplier.budgetHolder(0)))
-                .containsExactly(Chore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
+                .containsExactly(WaitingChore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
         assertThat(kinds(supplier, supplier.manager())).isEmpty();
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
 
@@ -61,7 +61,7 @@ class OfficeChoresTest {
         assertThat(kinds(supplier, supplier.manager())).isEmpty();
         assertThat(kinds(client, client.budgetHolder(1))).isEmpty();
         assertThat(chores(supplier, supplier.budgetHolder(1)))
-                .extracting(Chore::kind, Chore::subject)
+                .extracting(WaitingChore::kind, WaitingChore::subject)
                 .containsExactly(tuple(ChoreKind.APPROVE_ORDER, Optional.of(order.draftOrder())));
 
         region.advance(Duration.ofDays(31));
@@ -84,7 +84,7 @@ class OfficeChoresTest {
         Overview own = kok.call(new ShowOverview(Optional.empty()));
         assertThat(own.agreements()).extracting(AgreementFigures::id).containsExactly(offer.agreement());
         assertThat(own.budget()).isEmpty();
-        assertThat(own.waiting()).extracting(Chore::kind).containsExactly(ChoreKind.STATE_WORK);
+        assertThat(own.waiting()).extracting(WaitingChore::kind).containsExactly(ChoreKind.STATE_WORK);
     }
 
     @Test
@@ -93,7 +93,8 @@ class OfficeChoresTest {
         InvoiceId invoice = deal.billed(work);
         InvoiceId note = deal.billed(deal.creditOn(work, WorkItem.rate(0, 100)));
         region.advanceTo(LocalDate.of(2027, 4, 1));
-        assertThat(chores(client, client.budgetHolder(0))).containsExactly(Chore.of(ChoreKind.PAY_OVERDUE, 1, 108_900));
+        assertThat(chores(client, client.budgetHolder(0)))
+                .containsExactly(WaitingChore.of(ChoreKind.PAY_OVERDUE, 1, 108_900));
         assertThat(kinds(client, client.manager())).isEmpty();
 
         client.order(new SettleInvoices(client.organisation().party(), 0, plan(108_900, false, invoice, note)));
@@ -110,7 +111,7 @@ class OfficeChoresTest {
 
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
         assertThat(chores(supplier, supplier.budgetHolder(0)))
-                .extracting(Chore::kind, Chore::title, Chore::cents)
+                .extracting(WaitingChore::kind, WaitingChore::title, WaitingChore::cents)
                 .containsExactly(tuple(ChoreKind.SIGN_NETTING, "Gemeente waterdam", 121_000L));
     }
 

@@ -2,6 +2,9 @@ package org.tallystick.examples.municipality.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
@@ -12,9 +15,10 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
-import org.tallystick.examples.municipality.overview.OverviewOperations.FirstStep;
+import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.examples.municipality.overview.OverviewOperations.StartingStep;
 import org.tallystick.model.AccountId;
 
 class OverviewsTest {
@@ -28,29 +32,39 @@ class OverviewsTest {
     void aNewcomerIsLedStepByStepToAFirstInvoice() {
         BenchOrganisation client = region.organisation("waterdam");
         AccountId holder = client.budgetHolder(0);
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PARTICULARS, true, Optional.empty()));
-        assertThat(nextStep(client, client.teamLead())).contains(new NextStep(FirstStep.PARTICULARS, false, Optional.empty()));
+        assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.PARTICULARS, true, Optional.empty()));
+        assertThat(nextStep(client, client.teamLead()))
+                .contains(new NextStep(StartingStep.PARTICULARS, false, Optional.empty()));
 
         OfferedTerms offer = BenchDeal.terms(region).build();
         BenchOrganisation supplier = region.organisation("rivierstad");
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.PROPOSE, true, Optional.empty()));
+        assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.PROPOSE, true, Optional.empty()));
 
         Draft order = client.call(holder, new ProposeAgreement(offer));
         assertThat(nextStep(client, holder)).flatMap(NextStep::order).contains(order.draftOrder());
 
         client.approve(order);
-        assertThat(nextStep(client, holder)).map(NextStep::step).contains(FirstStep.SIGN);
+        assertThat(nextStep(client, holder)).map(NextStep::step).contains(StartingStep.SIGN);
 
         supplier.carryOut(BenchTerms.signing(offer));
-        assertThat(nextStep(client, holder)).contains(new NextStep(FirstStep.STATE, false, Optional.empty()));
-        assertThat(nextStep(supplier, supplier.teamLead())).contains(new NextStep(FirstStep.STATE, true, Optional.empty()));
+        assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.STATE, false, Optional.empty()));
+        assertThat(nextStep(supplier, supplier.teamLead()))
+                .contains(new NextStep(StartingStep.STATE, true, Optional.empty()));
 
         BenchDeal deal = new BenchDeal(region, client, supplier, offer);
         deal.accepted(deal.hours(2, 10));
-        assertThat(nextStep(client, holder)).map(NextStep::step).contains(FirstStep.ACCEPT);
+        assertThat(nextStep(client, holder)).map(NextStep::step).contains(StartingStep.ACCEPT);
 
         deal.runBilling();
         assertThat(nextStep(client, holder)).isEmpty();
+    }
+
+    @Test
+    void eachKindOfChoreHasWords() throws IOException {
+        Path texts = Path.of("src/main/resources/org/tallystick/examples/municipality/pages/overview/en.js");
+        String english = Files.readString(texts);
+
+        assertThat(ChoreKind.values()).allMatch(kind -> english.contains("'chore." + kind + "'"));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Figures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
@@ -49,7 +49,7 @@ class PortfolioTest {
         for (BenchOrganisation side : List.of(deal.client(), deal.supplier())) {
             AgreementFigures shown = at(side).agreements().get(0);
             assertThat(shown.figures())
-                    .isEqualTo(new Figures(1_000_000, 330_000, 40_000, 30_000, 90_000, 50_000, 0, 670_000));
+                    .isEqualTo(new AgreementSums(1_000_000, 330_000, 40_000, 30_000, 90_000, 50_000, 0, 670_000));
             assertThat(shown.months())
                     .containsExactly(
                             new MonthFigures(1, 90_000, 90_000, 50_000),
@@ -77,11 +77,11 @@ class PortfolioTest {
 
         assertThat(at(deal.supplier()).agreements())
                 .extracting(AgreementFigures::isTransferred, AgreementFigures::figures)
-                .containsExactly(tuple(true, new Figures(100_000, 100_000, 0, 0, 100_000, 0, 0, 0)));
+                .containsExactly(tuple(true, new AgreementSums(100_000, 100_000, 0, 0, 100_000, 0, 0, 0)));
         assertThat(at(heir).agreements().get(0).figures())
-                .isEqualTo(new Figures(1_000_000, 200_000, 0, 0, 200_000, 0, 100_000, 700_000));
+                .isEqualTo(new AgreementSums(1_000_000, 200_000, 0, 0, 200_000, 0, 100_000, 700_000));
         assertThat(at(deal.client()).agreements().get(0).figures())
-                .isEqualTo(new Figures(1_000_000, 300_000, 0, 0, 300_000, 0, 0, 700_000));
+                .isEqualTo(new AgreementSums(1_000_000, 300_000, 0, 0, 300_000, 0, 0, 700_000));
     }
 
     @Test

@@ -18,9 +18,9 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
-import org.tallystick.examples.municipality.overview.OverviewOperations.Chore;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
+import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.model.AccountId;
 
 class WorkChoresTest {
@@ -70,7 +70,7 @@ class WorkChoresTest {
         client.clerk().call(new AnnounceSilence(List.of(work.id())));
 
         assertThat(waitingFor(client, client.teamLead())).isEmpty();
-        Chore notice = client.call(client.manager(), new ShowOverview(Optional.empty()))
+        WaitingChore notice = client.call(client.manager(), new ShowOverview(Optional.empty()))
                 .waiting()
                 .get(0);
         assertThat(notice.kind()).isEqualTo(ChoreKind.ANSWER_NOTICE);

@@ -9,7 +9,8 @@ export default {
   'list.progress': 'Status',
   'list.open': 'Not yet paid: {amount}',
   'list.none': 'There are no invoices here.',
-  'list.explained': 'You never write an invoice. It makes itself from the statements of work that both sides have accepted.',
+  'list.explained':
+    'You never write an invoice. It makes itself from the statements of work that both sides have accepted.',
   'list.onlyOverdue': 'You see only what is overdue.',
   'list.onlyAgreement': 'You see the invoices of one agreement.',
   'list.showAll': 'Show all',
@@ -56,7 +57,9 @@ export default {
   'sheet.noVat': 'Why there is no VAT: {reason}',
   'sheet.pay': 'Please pay by {due:day} into {iban} of {name}, and quote {number}.',
   'sheet.refund': 'This amount is set off against invoice {credits}, or paid back into {iban} of {name}.',
-  'sheet.accepted': 'Both parties have accepted these lines under the agreement. The proof is a file that comes with the ' + 'e-invoice.',
+  'sheet.accepted':
+    'Both parties have accepted these lines under the agreement. The proof is a file that comes with the ' +
+    'e-invoice.',
   'register.OIN': 'OIN',
   'register.KVK': 'KvK',
   'unitCode.HUR': '{quantity} h',
@@ -71,7 +74,9 @@ export default {
 
   'proof.title': 'Accepted by both sides',
   'proof.checking': 'Your browser is checking the proof…',
-  'proof.holds': 'Your browser has checked the proof: number, dates, quantities and amounts stand on the ledger as you see ' + 'them. {signers} of {validators} validators attest this, at block {height}.',
+  'proof.holds':
+    'Your browser has checked the proof: number, dates, quantities and amounts stand on the ledger as you see ' +
+    'them. {signers} of {validators} validators attest this, at block {height}.',
   'proof.fails': 'Your browser could not confirm this invoice.',
   'proof.work': 'Made from',
   'proof.workNumber': 'Statement {place}',
@@ -79,11 +84,17 @@ export default {
   'proof.accepted': 'Accepted by the client',
   'proof.bySilence': 'By silence on {accepted:day}, after notice on {noticed:day}',
   'proof.outsider': 'How an accountant or a court checks it',
-  'proof.outsiderSteps': 'Save the proof, and hand it over with the invoice. This command checks it without a connection. It needs ' + 'only the ledger’s genesis file, from a member that the reader trusts.',
-  'proof.outsiderReads': 'It prints the number, the amounts in cents, the signed terms, and when each side accepted each statement. ' + 'Compare these with the invoice.',
+  'proof.outsiderSteps':
+    'Save the proof, and hand it over with the invoice. This command checks it without a connection. It needs ' +
+    'only the ledger’s genesis file, from a member that the reader trusts.',
+  'proof.outsiderReads':
+    'It prints the number, the amounts in cents, the signed terms, and when each side accepted each statement. ' +
+    'Compare these with the invoice.',
 
   'yearEnd.title': 'Year-end cut-off',
-  'yearEnd.explained': 'Work belongs to the year in which it was done, whatever the date of its invoice. Work of {year} can be ' + 'signed by the supplier until the agreement’s cut-off. Amounts are without VAT.',
+  'yearEnd.explained':
+    'Work belongs to the year in which it was done, whatever the date of its invoice. Work of {year} can be ' +
+    'signed by the supplier until the agreement’s cut-off. Amounts are without VAT.',
   'yearEnd.none': 'No agreement ran in {year}.',
   'yearEnd.costs': 'Costs of {year}',
   'yearEnd.revenue': 'Revenue of {year}',

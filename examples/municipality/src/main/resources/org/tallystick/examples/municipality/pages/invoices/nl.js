@@ -9,7 +9,9 @@ export default {
   'list.progress': 'Status',
   'list.open': 'Nog niet betaald: {amount}',
   'list.none': 'Hier staan geen facturen.',
-  'list.explained': 'U schrijft nooit een factuur. Die ontstaat vanzelf uit de prestatieverklaringen die beide partijen hebben ' + 'aanvaard.',
+  'list.explained':
+    'U schrijft nooit een factuur. Die ontstaat vanzelf uit de prestatieverklaringen die beide partijen hebben ' +
+    'aanvaard.',
   'list.onlyOverdue': 'U ziet alleen wat over de betaaltermijn is.',
   'list.onlyAgreement': 'U ziet de facturen van één overeenkomst.',
   'list.showAll': 'Alles tonen',
@@ -56,7 +58,9 @@ export default {
   'sheet.noVat': 'Waarom er geen btw is berekend: {reason}',
   'sheet.pay': 'Betaal uiterlijk {due:day} op {iban} van {name}, onder vermelding van {number}.',
   'sheet.refund': 'Dit bedrag wordt verrekend met factuur {credits}, of terugbetaald op {iban} van {name}.',
-  'sheet.accepted': 'Beide partijen hebben deze regels volgens de overeenkomst aanvaard. Het bewijs is een bestand bij de ' + 'e-factuur.',
+  'sheet.accepted':
+    'Beide partijen hebben deze regels volgens de overeenkomst aanvaard. Het bewijs is een bestand bij de ' +
+    'e-factuur.',
   'register.OIN': 'OIN',
   'register.KVK': 'KvK',
   'unitCode.HUR': '{quantity} uur',
@@ -71,7 +75,9 @@ export default {
 
   'proof.title': 'Door beide partijen aanvaard',
   'proof.checking': 'Uw browser controleert het bewijs…',
-  'proof.holds': 'Uw browser heeft het bewijs gecontroleerd: nummer, datums, aantallen en bedragen staan in het grootboek ' + 'zoals u ze ziet. {signers} van de {validators} validators bevestigen dit, bij blok {height}.',
+  'proof.holds':
+    'Uw browser heeft het bewijs gecontroleerd: nummer, datums, aantallen en bedragen staan in het grootboek ' +
+    'zoals u ze ziet. {signers} van de {validators} validators bevestigen dit, bij blok {height}.',
   'proof.fails': 'Uw browser kon deze factuur niet bevestigen.',
   'proof.work': 'Gemaakt van',
   'proof.workNumber': 'Verklaring {place}',
@@ -79,11 +85,17 @@ export default {
   'proof.accepted': 'Aanvaard door de opdrachtgever',
   'proof.bySilence': 'Stilzwijgend op {accepted:day}, na aankondiging op {noticed:day}',
   'proof.outsider': 'Zo controleert een accountant of een rechter het',
-  'proof.outsiderSteps': 'Sla het bewijs op en geef het mee met de factuur. Deze opdracht controleert het zonder verbinding. ' + 'Daarvoor is alleen het genesisbestand van het grootboek nodig, van een deelnemer die de lezer vertrouwt.',
-  'proof.outsiderReads': 'Ze toont het nummer, de bedragen in centen, de getekende voorwaarden en wanneer elke partij elke ' + 'verklaring aanvaardde. Vergelijk die met de factuur.',
+  'proof.outsiderSteps':
+    'Sla het bewijs op en geef het mee met de factuur. Deze opdracht controleert het zonder verbinding. ' +
+    'Daarvoor is alleen het genesisbestand van het grootboek nodig, van een deelnemer die de lezer vertrouwt.',
+  'proof.outsiderReads':
+    'Ze toont het nummer, de bedragen in centen, de getekende voorwaarden en wanneer elke partij elke ' +
+    'verklaring aanvaardde. Vergelijk die met de factuur.',
 
   'yearEnd.title': 'Jaarafgrenzing',
-  'yearEnd.explained': 'Werk hoort bij het jaar waarin het is gedaan, wat de factuurdatum ook is. De leverancier kan werk van ' + '{year} tekenen tot de sluitingsdatum van de overeenkomst. Bedragen zijn zonder btw.',
+  'yearEnd.explained':
+    'Werk hoort bij het jaar waarin het is gedaan, wat de factuurdatum ook is. De leverancier kan werk van ' +
+    '{year} tekenen tot de sluitingsdatum van de overeenkomst. Bedragen zijn zonder btw.',
   'yearEnd.none': 'In {year} liep geen overeenkomst.',
   'yearEnd.costs': 'Kosten van {year}',
   'yearEnd.revenue': 'Opbrengsten van {year}',

@@ -15,7 +15,15 @@ import { t } from './texts.js';
  * @property {string} iban
  */
 
-/** @typedef {{name: string, unit: string, hundredths: number, price: number, rounding: number, amount: number}} Item */
+/**
+ * @typedef {object} Item
+ * @property {string} name
+ * @property {'HUR' | 'DAY' | 'KMT' | 'C62'} unit
+ * @property {number} hundredths
+ * @property {number} price
+ * @property {number} rounding
+ * @property {number} amount
+ */
 
 /**
  * @typedef {object} InvoiceDocument
@@ -26,7 +34,7 @@ import { t } from './texts.js';
  * @property {Trader} buyer
  * @property {{agreement: string, version: number, title: string, routing: string, booking: string}} references
  * @property {Item[]} lines
- * @property {{category: string, basisPoints: number, reason: string}} tax
+ * @property {{category: 'S' | 'Z' | 'E' | 'AE' | 'O', basisPoints: number, reason: string}} tax
  * @property {number} net
  * @property {number} vat
  */
@@ -118,7 +126,7 @@ function totals({ credits, tax, net, vat }) {
 }
 
 /** @param {InvoiceDocument} invoice */
-function payment({ number, credits, dates, seller, buyer }) {
+function payment({ number, credits = '', dates, seller, buyer }) {
   const { name, iban } = credits ? buyer : seller;
   const values = { number, credits, name, due: dates.due, iban: iban.replace(/.{4}(?=.)/g, '$&\u00a0') };
   return [el('p', t(credits ? 'sheet.refund' : 'sheet.pay', values)), el('p.soft', t('sheet.accepted'))];

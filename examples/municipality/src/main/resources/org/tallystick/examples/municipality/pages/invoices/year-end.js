@@ -67,9 +67,7 @@ function sharesCard(name, rows, values) {
   /** @type {Column<YearShare>[]} */
   const columns = [
     { title: t('sheet.agreement'), value: (share) => share.title, show: agreementCell },
-    ...shown.map((part) =>
-      moneyColumn(t(`share.${part}`, values), (/** @type {YearShare} */ share) => share[part]),
-    ),
+    ...shown.map((part) => moneyColumn(t(`share.${part}`, values), (/** @type {YearShare} */ share) => share[part])),
     { title: t('yearEnd.cutOff'), value: (share) => share.cutOff, show: cutOffCell },
   ];
   return card(

@@ -55,10 +55,14 @@ export default {
   'firstStep.STATE': 'The supplier states its work',
   'firstStep.ACCEPT': 'The client accepts, and the invoice follows',
   'stepHelp.PARTICULARS': 'Name, address, OIN or KvK number, and bank account. A second budget holder approves them.',
-  'stepHelp.PROPOSE': 'Choose a template, and fill in the other party, the rates and the maximum. A second budget holder ' + 'approves the proposal.',
+  'stepHelp.PROPOSE':
+    'Choose a template, and fill in the other party, the rates and the maximum. A second budget holder ' +
+    'approves the proposal.',
   'stepHelp.SIGN': 'A proposal is open. Two budget holders of each organisation sign exactly the same text.',
   'stepHelp.STATE': 'Type or upload the hours of a period, or name a milestone that is reached.',
-  'stepHelp.ACCEPT': 'The supplier signs the statement, and the client accepts it. The invoice comes at once or after the ' + 'period, as the terms say.',
+  'stepHelp.ACCEPT':
+    'The supplier signs the statement, and the client accepts it. The invoice comes at once or after the ' +
+    'period, as the terms say.',
   'stepButton.PARTICULARS': 'Fill in the particulars',
   'stepButton.PROPOSE': 'Write an agreement',
   'stepButton.SIGN': 'See the proposal',

@@ -9,7 +9,7 @@
  * @property {string} title
  * @property {string} counterpart
  * @property {boolean} isClient
- * @property {string} phase
+ * @property {'SIGNED' | 'RUNNING' | 'EXHAUSTED' | 'ENDED'} phase
  * @property {boolean} isTransferred
  * @property {Record<FigureName, number>} figures
  * @property {MonthFigures[]} months

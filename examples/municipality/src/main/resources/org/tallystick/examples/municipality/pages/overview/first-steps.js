@@ -9,19 +9,16 @@ const SCREENS = {
   PARTICULARS: 'organisation',
   PROPOSE: 'new-agreement',
   SIGN: 'agreements',
-  STATE: 'statements',
+  STATE: 'new-statement',
   ACCEPT: 'statements',
 };
-
-/** These steps are for one role or side. The others have a screen on which every reader can follow them. */
-const RESERVED = ['PARTICULARS', 'PROPOSE', 'STATE'];
 
 /**
  * @param {NextStep} next
  * @returns {HTMLElement}
  */
 export function firstStepsCard(next) {
-  const steps = Object.keys(SCREENS);
+  const steps = /** @type {NextStep['step'][]} */ (Object.keys(SCREENS));
   const reached = steps.indexOf(next.step);
   const items = steps.map((step, place) =>
     el(
@@ -35,11 +32,14 @@ export function firstStepsCard(next) {
   return card(t('start.title'), el('p.soft', t('start.explained')), el('ol.steps.overview-steps', items));
 }
 
-/** @param {NextStep} next */
+/**
+ * Every reader can follow a proposal and a statement. The other steps are for one role or side.
+ * @param {NextStep} next
+ */
 function instructions({ step, isYours, order }) {
   if (order) {
     return [el('p', t('start.ordered')), linkButton(pathInRole('order', { id: order }), t('start.toOrder'))];
-  } else if (!isYours && RESERVED.includes(step)) {
+  } else if (!isYours && step !== 'SIGN' && step !== 'ACCEPT') {
     return el('p', t(`stepOfOthers.${step}`));
   }
   const button = linkButton(pathInRole(SCREENS[step]), t(`stepButton.${step}`), { primary: isYours });

@@ -45,7 +45,8 @@ export default {
   'chore.CHASE_OVERDUE.one': 'Een van uw facturen is niet op tijd betaald',
 
   'start.title': 'Op weg naar uw eerste factuur',
-  'start.explained': 'Beide partijen tekenen de voorwaarden, en daarna elke prestatieverklaring. De factuur ontstaat vanzelf.',
+  'start.explained':
+    'Beide partijen tekenen de voorwaarden, en daarna elke prestatieverklaring. De factuur ontstaat vanzelf.',
   'start.ordered': 'Dit is voorbereid. Een tweede budgethouder moet het nu goedkeuren.',
   'start.toOrder': 'Opdracht bekijken',
   'start.done': 'klaar',
@@ -55,10 +56,14 @@ export default {
   'firstStep.STATE': 'De leverancier geeft het werk op',
   'firstStep.ACCEPT': 'De opdrachtgever aanvaardt, en de factuur volgt',
   'stepHelp.PARTICULARS': 'Naam, adres, OIN of KvK-nummer en rekeningnummer. Een tweede budgethouder keurt ze goed.',
-  'stepHelp.PROPOSE': 'Kies een sjabloon en vul de andere partij, de tarieven en het maximum in. Een tweede budgethouder keurt ' + 'het voorstel goed.',
+  'stepHelp.PROPOSE':
+    'Kies een sjabloon en vul de andere partij, de tarieven en het maximum in. Een tweede budgethouder keurt ' +
+    'het voorstel goed.',
   'stepHelp.SIGN': 'Er ligt een voorstel. Van elke organisatie tekenen twee budgethouders precies dezelfde tekst.',
   'stepHelp.STATE': 'Typ of upload de uren van een periode, of meld een behaalde mijlpaal.',
-  'stepHelp.ACCEPT': 'De leverancier tekent de verklaring en de opdrachtgever aanvaardt die. De factuur komt meteen of na de ' + 'periode, zoals de voorwaarden zeggen.',
+  'stepHelp.ACCEPT':
+    'De leverancier tekent de verklaring en de opdrachtgever aanvaardt die. De factuur komt meteen of na de ' +
+    'periode, zoals de voorwaarden zeggen.',
   'stepButton.PARTICULARS': 'Gegevens invullen',
   'stepButton.PROPOSE': 'Overeenkomst opstellen',
   'stepButton.SIGN': 'Voorstel bekijken',

@@ -1,5 +1,6 @@
 // What waits for the reader, each with a link to the screen on which it is done.
 /** @import { Child } from '../../parts.js' */
+/** @import english from './en.js' */
 import {
   badge,
   card,
@@ -17,8 +18,13 @@ import {
 import { t } from './texts.js';
 
 /**
+ * @template Key
+ * @typedef {Key extends `chore.${infer Kind}` ? Kind : never} KindOf
+ */
+
+/**
  * @typedef {object} Chore
- * @property {string} kind
+ * @property {KindOf<keyof typeof english>} kind
  * @property {string} [subject] the id of an agreement or an order
  * @property {string} title
  * @property {string} [period]

@@ -63,6 +63,7 @@ function earnings(agreements) {
  */
 function chooser(agreements, show) {
   const options = agreements.map(({ id, title }) => el('option', { value: id }, title || t('standing.untitled')));
+  /** @type {HTMLSelectElement} */
   const select = el(
     'select',
     { onchange: () => show(select.value) },

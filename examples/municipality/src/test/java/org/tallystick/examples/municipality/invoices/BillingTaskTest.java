@@ -17,7 +17,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.BenchRegion;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowInvoice;
 
-class BillingTest {
+class BillingTaskTest {
     private final BenchRegion region = new BenchRegion();
 
     @Test
@@ -72,11 +72,11 @@ class BillingTest {
                 getClass().getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, given) -> {
                     throw new RevertedException("Stopped", "the contract is stopped");
                 });
-        Billing billing = new Billing(deal.supplier().organisation());
+        BillingTask billing = new BillingTask(deal.supplier().organisation());
 
         assertThatThrownBy(() -> billing.run(stopped)).isInstanceOf(RevertedException.class);
         billing.run(stopped);
-        region.advance(Billing.PAUSE_AFTER_REVERT);
+        region.advance(BillingTask.PAUSE_AFTER_REVERT);
         billing.run(deal.supplier().clerk());
 
         assertThat(deal.work(work).state()).isEqualTo(WorkState.BILLED);

@@ -19,14 +19,14 @@ import org.tallystick.examples.municipality.Organisation;
  * The service's task that makes the calls which are due for the work of its organisation and its outside suppliers: notices of
  * silence, acceptance by silence, and invoices. It reads one query while nothing is due. For one thread.
  */
-final class Billing {
+final class BillingTask {
     /** A call that reverts still takes room in a block, as each does while the contract is stopped. */
     static final Duration PAUSE_AFTER_REVERT = Duration.ofMinutes(1);
 
     private final Organisation organisation;
     private Instant pausedUntil = Instant.MIN;
 
-    Billing(Organisation organisation) {
+    BillingTask(Organisation organisation) {
         this.organisation = organisation;
     }
 
