@@ -1,0 +1,228 @@
+package org.tallystick.acceptance;
+
+import org.tallystick.model.Bytes;
+import org.tallystick.examples.municipality.demo.CareDesk;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
+import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.contracts.agreement.CareRecords.CaseOf;
+import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.model.Hash;
+import java.io.IOException;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import java.util.List;
+import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
+import org.tallystick.examples.municipality.care.CareBilling.ReceivedLine;
+import org.tallystick.crypto.Sha256;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.demo.TermsDesk;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.examples.municipality.demo.WorkDesk;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static org.assertj.core.api.Assertions.tuple;
+import com.microsoft.playwright.Page;
+
+/** One care week through the pages of all four roles, and from there to the insurer's invoice. */
+class CareLogIT extends TownBrowser {
+    private static final String NAME = "Roosmarijn Wolthuis";
+    private static final String POLICY = "ZE55501234";
+    private static final String STREET = "Kwikstaartplantsoen";
+    private static final String REASON = "De baby ziet geel";
+
+    private final MadeUpOrganisation home = town.organisation(MadeUpTown.FOUNDATION);
+    private final MadeUpOrganisation insurer = town.organisation(Cast.INSURER);
+    private final CareDesk desk = new CareDesk(home);
+    private final LocalDate born = town.today().minusDays(3);
+
+    CareLogIT() {
+        super(Cast.SMALL_REGION);
+    }
+
+    @Test
+    void aWeekOfCareBecomesAnInvoiceAndNothingOfItStandsOnTheLedger() throws IOException {
+        agree();
+        for (int mother : List.of(901, 902)) {
+            desk.week(CareDesk.mother(mother, Cast.INSURER, born.minusDays(20)), 0, CareDesk.FULL_WEEK);
+        }
+        speak("en");
+        Page office = staff(home, CarePart.OFFICE, 0, "care");
+        String code = openCase(office);
+        speak("nl");
+        Page mother = open(home.uri(), "mother?code=" + code);
+        look(mother, "Welkom, " + NAME, "care-consent");
+        press(mother, "Ja, ik geef toestemming");
+        read(mother, "U hebt toestemming gegeven");
+
+        logVisits(staff(home, CarePart.CARER, 0, "carer"));
+        giveExtraHours(staff(home, CarePart.MIDWIFE, 0, "midwife"));
+        answer(mother);
+        speak("en");
+        Hash onLedger = close(office);
+        bill(onLedger);
+        String ledger = blocksAndState();
+        assertThat(Stream.concat(secrets().stream(), Stream.of(onLedger.toHex())).filter(ledger::contains))
+                .containsExactly(onLedger.toHex());
+    }
+
+    private void agree() {
+        List.of(home, insurer).forEach(TermsDesk::publish);
+        int year = town.today().getYear();
+        List.of(year, year + 1).forEach(each -> TermsDesk.budget(insurer, each, 100_000_000));
+        TermsBuilder terms = new TermsBuilder(
+                TermsDesk.partyOf(insurer), TermsDesk.partyOf(home), born.minusDays(60), born.plusDays(90));
+        TermsDesk.agree(terms.words("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
+    }
+
+    private static void fill(Page page, String... namesAndValues) {
+        for (int at = 0; at < namesAndValues.length; at += 2) {
+            first(page.locator("[name=" + namesAndValues[at] + "]")).fill(namesAndValues[at + 1]);
+        }
+    }
+
+    private String openCase(Page office) throws IOException {
+        go(office, "care/new");
+        fill(office, "name", NAME, "street", STREET, "number", "7", "postcode", "9912 AB", "place", "Kerfstede");
+        fill(office, "insured", POLICY, "due", born.toString());
+        office.getByLabel(home.member().namesOf(CarePart.CARER).get(0)).check();
+        office.selectOption("[name=midwife]", CareDesk.personOf(desk.midwife()).toHex());
+        look(office, "Who gives the care", "care-new");
+        press(office, "Open the case and print the letter");
+        look(office, "Uw kraamzorg op uw telefoon", "care-letter");
+        return office.innerText(".code").replace(" ", "");
+    }
+
+    private void enterVisit(Page carer, int day, String until) {
+        press(carer, "Bezoek invullen");
+        fill(carer, "day", born.plusDays(day).toString(), "from", "08:00", "until", until);
+        press(carer, "Bezoek opslaan");
+    }
+
+    private void logVisits(Page carer) throws IOException {
+        press(carer, "Bezoek invullen");
+        fill(carer, "born", born.toString());
+        press(carer, "Geboorte en indicatie opslaan");
+        read(carer, "Bezoek opslaan");
+        go(carer, "carer/");
+        enterVisit(carer, 0, "13:30");
+        read(carer, "De moeder kan nu antwoorden");
+        enterVisit(carer, 0, "10:00");
+        look(carer, "Op die tijd staat al een bezoek", "care-visit");
+
+        go(carer, "carer/");
+        carer.evaluate("() => navigator.serviceWorker.ready");
+        carer.context().setOffline(true);
+        String signIn = (String) carer.evaluate("""
+            () => {
+              const signIn = localStorage.getItem('sign-in /');
+              localStorage.setItem('sign-in /', JSON.stringify({ ...JSON.parse(signIn), endsAt: 0 }));
+              return signIn;
+            }""");
+        carer.reload();
+        enterVisit(carer, 1, "12:00");
+        look(carer, "Nog niet verstuurd", "care-offline");
+        read(carer, "U bent niet meer ingelogd");
+        assertThat((String) carer.evaluate("() => JSON.stringify(localStorage)"))
+                .contains("R.W.")
+                .doesNotContain("Roosmarijn", STREET, POLICY);
+
+        carer.evaluate("signIn => localStorage.setItem('sign-in /', signIn)", signIn);
+        carer.context().setOffline(false);
+        carer.reload();
+        read(carer, "Nog over: 39 uur 30 minuten");
+    }
+
+    private void giveExtraHours(Page midwife) throws IOException {
+        press(midwife, "Extra uren geven");
+        fill(midwife, "extra", "2,5", "reason", REASON);
+        press(midwife, "Ondertekenen");
+        look(midwife, "U hebt de extra uren ondertekend", "care-midwife");
+    }
+
+    private void answer(Page mother) throws IOException {
+        go(mother, "mother/");
+        look(mother, "Klopt dit?", "care-mother");
+        press(mother, "Ja, dit klopt");
+        read(mother, "U hebt getekend dat dit klopt");
+        press(mother, "Nee, dit klopt niet");
+        read(mother, "Dit telt niet mee");
+        assertThat(mother.innerText(".care-left")).isEqualTo("46 uur");
+        mother.evaluate("() => localStorage.setItem('language', 'en')");
+        mother.reload();
+        inspectAs(mother, "Hours left", "care-answered-en");
+        go(mother, "mother/choices");
+        inspectAs(mother, "Lost your phone?", "care-choices-en");
+    }
+
+    private void inspectAs(Page page, String text, String name) throws IOException {
+        see(page, text);
+        inspect(page, "town-" + name);
+    }
+
+    private Hash close(Page office) throws IOException {
+        press(office, "Back", "Close the case");
+        look(office, "It is billed together with others", "care-case");
+        go(office, "care/");
+        look(office, NAME, "care-cases");
+        return desk.office().call(new ListCareCases("wolthuis")).get(0).onLedger();
+    }
+
+    private void bill(Hash onLedger) throws IOException {
+        Page lead = staff(home, Organisation.TEAM_LEAD, 0, "contracts/care-bills");
+        look(lead, "Cases ready", "care-bill");
+        press(lead, "Sign as preparer");
+        read(lead, "The statement is prepared");
+        CaseOf billed = new CaseOf(new CareKey(home.id(), onLedger));
+        Patience.await("the statement", () -> town.query(billed).last().isPresent());
+        WorkOf id = new WorkOf(town.query(billed).last().orElseThrow());
+        WorkRow work = town.query(id).orElseThrow();
+        WorkEntry entry = work.entry();
+        List<DeskStatement> statement =
+                List.of(new DeskStatement(entry.id(), entry.agreement(), entry.period(), "", work.amount().units()));
+        WorkDesk.approve(home.manager(), statement);
+        insurer.catchUpWith(home);
+        WorkDesk.accept(insurer.manager(), statement);
+        Patience.await("the invoice", () -> town.query(id).orElseThrow().invoice().isPresent());
+        assertThat(insurer.manager().call(new ReceivedCare()).get(0).lines())
+                .filteredOn(line -> line.insured().equals(POLICY))
+                .extracting(ReceivedLine::quarters, ReceivedLine::extra)
+                .containsExactly(tuple(22, 10));
+    }
+
+    /** In hexadecimal: the mother's details and their plain hashes, and the start of a visit as a contract would encode it. */
+    private List<String> secrets() {
+        long start = born.atTime(8, 0).atZone(Town.ZONE).toInstant().toEpochMilli();
+        Stream<String> texts = Stream.of(NAME, POLICY, STREET, REASON)
+                .map(Bytes::utf8)
+                .flatMap(text -> Stream.of(text.toHex(), Sha256.hash(text).toHex()));
+        return Stream.concat(texts, Stream.of("%016x".formatted(start))).toList();
+    }
+
+    private String blocksAndState() {
+        Ledger ledger = town.ledger();
+        StringBuilder all = new StringBuilder();
+        for (long height = ledger.head().height(); height > 0; height--) {
+            FinalBlock block = ledger.chain().block(height).join().orElseThrow();
+            block.block().transactions().forEach(sent -> all.append(TransactionCodec.encodeBody(sent.body()).toHex()));
+            block.receipts().forEach(receipt -> receipt.events().forEach(event -> all.append(event.data().toHex())));
+        }
+        try (LedgerState.StateScan state = ledger.state().scan()) {
+            state.forEach(entry -> all.append(entry.key().toHex()).append(entry.value().orElse(Bytes.EMPTY).toHex()));
+        }
+        return all.toString();
+    }
+}
