@@ -16,15 +16,12 @@ import org.tallystick.model.Hash;
 
 /** What statements have billed of a case, by the ledger and this node's own copies of their lines. At both parties' nodes. */
 record BilledCare(Kit kit) {
-    /** The supplier keeps the lines where the statement says, and the insurer under an id that the supplier cannot choose. */
-    Hash ownId(WorkRow work) {
-        return work.host().equals(kit.organisation())
-                ? work.entry().dossier()
-                : CareHashes.of("care copy " + work.entry().id().toHex());
-    }
-
+    /** The supplier keeps the lines where the statement says. The insurer may have two copies, if its task and a person raced. */
     Optional<CareBill> ownCopy(WorkRow work) {
-        return kit.dossiers().find(ownId(work), CareBill.class).map(Version::value);
+        Optional<Version<CareBill>> own = work.host().equals(kit.organisation())
+                ? kit.dossiers().find(work.entry().dossier(), CareBill.class)
+                : kit.dossiers().lookup(CareBill.BY_COMMITMENT, work.entry().lines()).stream().findFirst();
+        return own.map(Version::value);
     }
 
     WorkRow work(Hash id) {

@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.care;
 
+import java.util.HashSet;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -225,8 +227,9 @@ public final class CareBilling {
     }
 
     List<ReceivedBill> received() {
+        Set<CareBill> shown = new HashSet<>();
         return kit.dossiers().newest(CareBill.class, 0, BILLS_SHOWN).versions().stream()
-                .filter(version -> !version.value().supplier().equals(kit.organisation()))
+                .filter(version -> !version.value().supplier().equals(kit.organisation()) && shown.add(version.value()))
                 .map(version -> new ReceivedBill(
                         parties.named(version.value().supplier()),
                         version.at(),

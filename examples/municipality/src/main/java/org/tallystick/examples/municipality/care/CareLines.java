@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.care;
 
+import java.util.stream.Stream;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +56,8 @@ public final class CareLines implements LineKind {
     @Override
     public List<Edit<?>> copiesOf(List<WorkRow> works) {
         return works.stream()
-                .filter(work -> billed.ownCopy(work).isEmpty())
-                .<Edit<?>>map(work -> Edit.create(
-                        billed.ownId(work), received.get(work.entry().id())))
+                .flatMap(work -> Stream.ofNullable(received.get(work.entry().id())))
+                .<Edit<?>>map(Edit::create)
                 .toList();
     }
 

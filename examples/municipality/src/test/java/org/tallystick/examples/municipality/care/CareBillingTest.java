@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.care;
 
+import org.tallystick.application.Dossiers.Edit;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -78,6 +81,20 @@ class CareBillingTest {
         bench.region.advance(Duration.ofDays(7));
         bench.change(bench.office, care, new CloseCase());
         assertThat(bench.bill().amount()).isEqualTo(quarters(50 + 204));
+    }
+
+    @Test
+    void theInsurersTaskAndAPersonCanCopyTheLinesAtTheSameTime() {
+        bench.closed(2, 10);
+        Hash id = bench.home.call(bench.home.teamLead(), new PrepareCareBill(bench.listOf(bench.proposal().entry().orElseThrow())));
+        bench.decide(bench.home, WorkDecision.APPROVE, id);
+        CareLines lines = new CareLines(bench.insurer.organisation());
+        assertThat(lines.faultOf(bench.work(id))).isEmpty();
+        List<Edit<?>> copies = lines.copiesOf(List.of(bench.work(id)));
+        bench.region.settle();
+        copies.forEach(copy -> bench.insurer.clerk().file(copy));
+        bench.decide(bench.insurer, WorkDecision.ACCEPT, id);
+        assertThat(bench.insurer.call(bench.insurer.manager(), new ReceivedCare())).hasSize(1);
     }
 
     @Test
