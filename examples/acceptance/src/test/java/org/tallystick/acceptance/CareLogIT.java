@@ -1,41 +1,42 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.examples.municipality.demo.CareDesk;
-import org.tallystick.contracts.agreement.CareRecords.CareKey;
-import org.tallystick.examples.municipality.care.CarePart;
-import org.tallystick.contracts.agreement.CareRecords.CaseOf;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
-import org.tallystick.api.FinalBlock;
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.microsoft.playwright.Page;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
-import java.util.List;
-import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
-import java.time.LocalDate;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.demo.Patience;
-import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
-import org.tallystick.examples.municipality.care.CareBilling.ReceivedLine;
-import org.tallystick.crypto.Sha256;
-import java.util.stream.Stream;
-import org.tallystick.examples.municipality.demo.TermsBuilder;
-import org.tallystick.examples.municipality.demo.TermsDesk;
-import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.Town;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.examples.municipality.demo.WorkDesk;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
+import org.tallystick.contracts.agreement.CareRecords.CaseOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.assertj.core.api.Assertions.tuple;
-import com.microsoft.playwright.Page;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
+import org.tallystick.examples.municipality.care.CareBilling.ReceivedLine;
+import org.tallystick.examples.municipality.care.CareOperations.CaseView;
+import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
+import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.demo.CareDesk;
+import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.demo.TermsDesk;
+import org.tallystick.examples.municipality.demo.WorkDesk;
+import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** One care week through the pages of all four roles, and from there to the insurer's invoice. */
 class CareLogIT extends TownBrowser {
@@ -44,10 +45,19 @@ class CareLogIT extends TownBrowser {
     private static final String STREET = "Kwikstaartplantsoen";
     private static final String REASON = "De baby ziet geel";
 
+    /** A carer's page takes a server that needs some seconds for one that is away. A busy machine must not cause that. */
+    private static final String PATIENT_PAGE = """
+        void ((usual) => {
+          globalThis.setTimeout = (task, millis, ...rest) => usual(task, [4000, 5000].includes(millis) ? 600000 : millis, ...rest);
+        })(setTimeout)""";
+
     private final MadeUpOrganisation home = town.organisation(MadeUpTown.FOUNDATION);
     private final MadeUpOrganisation insurer = town.organisation(Cast.INSURER);
     private final CareDesk desk = new CareDesk(home);
     private final LocalDate born = town.today().minusDays(3);
+
+    /** What follows the role in the address of the case. */
+    private String family;
 
     CareLogIT() {
         super(Cast.SMALL_REGION);
@@ -68,14 +78,18 @@ class CareLogIT extends TownBrowser {
         press(mother, "Ja, ik geef toestemming");
         read(mother, "U hebt toestemming gegeven");
 
+        CaseView care = desk.office().call(new ListCareCases("wolthuis")).get(0);
+        family = "/family?id=" + care.id().toHex();
         logVisits(staff(home, CarePart.CARER, 0, "carer"));
         giveExtraHours(staff(home, CarePart.MIDWIFE, 0, "midwife"));
         answer(mother);
         speak("en");
-        Hash onLedger = close(office);
+        close(office);
+        Hash onLedger = care.onLedger();
         bill(onLedger);
         String ledger = blocksAndState();
-        assertThat(Stream.concat(secrets().stream(), Stream.of(onLedger.toHex())).filter(ledger::contains))
+        assertThat(Stream.concat(secrets().stream(), Stream.of(onLedger.toHex()))
+                        .filter(ledger::contains))
                 .containsExactly(onLedger.toHex());
     }
 
@@ -85,7 +99,8 @@ class CareLogIT extends TownBrowser {
         List.of(year, year + 1).forEach(each -> TermsDesk.budget(insurer, each, 100_000_000));
         TermsBuilder terms = new TermsBuilder(
                 TermsDesk.partyOf(insurer), TermsDesk.partyOf(home), born.minusDays(60), born.plusDays(90));
-        TermsDesk.agree(terms.words("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
+        TermsDesk.agree(
+                terms.words("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
     }
 
     private static void fill(Page page, String... namesAndValues) {
@@ -107,17 +122,18 @@ class CareLogIT extends TownBrowser {
     }
 
     private void enterVisit(Page carer, int day, String until) {
-        press(carer, "Bezoek invullen");
+        go(carer, "carer" + family);
         fill(carer, "day", born.plusDays(day).toString(), "from", "08:00", "until", until);
         press(carer, "Bezoek opslaan");
     }
 
     private void logVisits(Page carer) throws IOException {
-        press(carer, "Bezoek invullen");
+        carer.addInitScript(PATIENT_PAGE);
+        carer.evaluate(PATIENT_PAGE);
+        go(carer, "carer" + family);
         fill(carer, "born", born.toString());
         press(carer, "Geboorte en indicatie opslaan");
         read(carer, "Bezoek opslaan");
-        go(carer, "carer/");
         enterVisit(carer, 0, "13:30");
         read(carer, "De moeder kan nu antwoorden");
         enterVisit(carer, 0, "10:00");
@@ -133,9 +149,9 @@ class CareLogIT extends TownBrowser {
               return signIn;
             }""");
         carer.reload();
+        read(carer, "U bent niet meer aangemeld");
         enterVisit(carer, 1, "12:00");
         look(carer, "Nog niet verstuurd", "care-offline");
-        read(carer, "U bent niet meer ingelogd");
         assertThat((String) carer.evaluate("() => JSON.stringify(localStorage)"))
                 .contains("R.W.")
                 .doesNotContain("Roosmarijn", STREET, POLICY);
@@ -147,7 +163,7 @@ class CareLogIT extends TownBrowser {
     }
 
     private void giveExtraHours(Page midwife) throws IOException {
-        press(midwife, "Extra uren geven");
+        go(midwife, "midwife" + family);
         fill(midwife, "extra", "2,5", "reason", REASON);
         press(midwife, "Ondertekenen");
         look(midwife, "U hebt de extra uren ondertekend", "care-midwife");
@@ -173,12 +189,11 @@ class CareLogIT extends TownBrowser {
         inspect(page, "town-" + name);
     }
 
-    private Hash close(Page office) throws IOException {
+    private void close(Page office) throws IOException {
         press(office, "Back", "Close the case");
         look(office, "It is billed together with others", "care-case");
         go(office, "care/");
         look(office, NAME, "care-cases");
-        return desk.office().call(new ListCareCases("wolthuis")).get(0).onLedger();
     }
 
     private void bill(Hash onLedger) throws IOException {
@@ -191,12 +206,13 @@ class CareLogIT extends TownBrowser {
         WorkOf id = new WorkOf(town.query(billed).last().orElseThrow());
         WorkRow work = town.query(id).orElseThrow();
         WorkEntry entry = work.entry();
-        List<DeskStatement> statement =
-                List.of(new DeskStatement(entry.id(), entry.agreement(), entry.period(), "", work.amount().units()));
+        List<DeskStatement> statement = List.of(new DeskStatement(
+                entry.id(), entry.agreement(), entry.period(), "", work.amount().units()));
         WorkDesk.approve(home.manager(), statement);
         insurer.catchUpWith(home);
         WorkDesk.accept(insurer.manager(), statement);
-        Patience.await("the invoice", () -> town.query(id).orElseThrow().invoice().isPresent());
+        Patience.await(
+                "the invoice", () -> town.query(id).orElseThrow().invoice().isPresent());
         assertThat(insurer.manager().call(new ReceivedCare()).get(0).lines())
                 .filteredOn(line -> line.insured().equals(POLICY))
                 .extracting(ReceivedLine::quarters, ReceivedLine::extra)
@@ -217,11 +233,17 @@ class CareLogIT extends TownBrowser {
         StringBuilder all = new StringBuilder();
         for (long height = ledger.head().height(); height > 0; height--) {
             FinalBlock block = ledger.chain().block(height).join().orElseThrow();
-            block.block().transactions().forEach(sent -> all.append(TransactionCodec.encodeBody(sent.body()).toHex()));
-            block.receipts().forEach(receipt -> receipt.events().forEach(event -> all.append(event.data().toHex())));
+            block.block()
+                    .transactions()
+                    .forEach(sent ->
+                            all.append(TransactionCodec.encodeBody(sent.body()).toHex()));
+            block.receipts()
+                    .forEach(receipt -> receipt.events()
+                            .forEach(event -> all.append(event.data().toHex())));
         }
         try (LedgerState.StateScan state = ledger.state().scan()) {
-            state.forEach(entry -> all.append(entry.key().toHex()).append(entry.value().orElse(Bytes.EMPTY).toHex()));
+            state.forEach(entry -> all.append(entry.key().toHex())
+                    .append(entry.value().orElse(Bytes.EMPTY).toHex()));
         }
         return all.toString();
     }

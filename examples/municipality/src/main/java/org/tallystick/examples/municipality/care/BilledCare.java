@@ -20,7 +20,8 @@ record BilledCare(Kit kit) {
     Optional<CareBill> ownCopy(WorkRow work) {
         Optional<Version<CareBill>> own = work.host().equals(kit.organisation())
                 ? kit.dossiers().find(work.entry().dossier(), CareBill.class)
-                : kit.dossiers().lookup(CareBill.BY_COMMITMENT, work.entry().lines()).stream().findFirst();
+                : kit.dossiers().lookup(CareBill.BY_COMMITMENT, work.entry().lines()).stream()
+                        .findFirst();
         return own.map(Version::value);
     }
 

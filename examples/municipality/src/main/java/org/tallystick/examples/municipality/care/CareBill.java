@@ -21,8 +21,10 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
                     .map(line -> line.signed().insured())
                     .distinct()
                     .toList());
-    static final Index<CareBill> BY_COMMITMENT = Index.of(CareBill.class, "commitment", bill -> List.of(bill.commitment()));
-    static final Kind<CareBill> KIND = Kind.of(CareBill.class).shared().with(BY_INSURED).with(BY_COMMITMENT);
+    static final Index<CareBill> BY_COMMITMENT =
+            Index.of(CareBill.class, "commitment", bill -> List.of(bill.commitment()));
+    static final Kind<CareBill> KIND =
+            Kind.of(CareBill.class).shared().with(BY_INSURED).with(BY_COMMITMENT);
 
     private static final int HUNDREDTHS_A_QUARTER = 25;
 

@@ -32,6 +32,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.TownSubject;
+import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.Cast.CastMember;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -151,7 +152,9 @@ record Founding(Cast cast, LocalCluster cluster) {
 
     private static Map<String, String> ofSubjects(CastMember member) {
         if (!member.subjects().contains(TownSubject.BENEFITS)) {
-            return Map.of("application.name", member.name());
+            return member.namesOf(CarePart.OFFICE).isEmpty()
+                    ? Map.of("application.name", member.name())
+                    : Map.of("application.name", member.name(), "application.town.help", "tel. 0999 000 000");
         } else if (member.id().equals(MadeUpTown.AUDITOR)) {
             return Map.of("application.town.name", member.name(), "application.audits", MadeUpTown.TOWN);
         }

@@ -1,15 +1,14 @@
 package org.tallystick.examples.municipality.care;
 
-import org.tallystick.application.Dossiers.Edit;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
@@ -86,7 +85,9 @@ class CareBillingTest {
     @Test
     void theInsurersTaskAndAPersonCanCopyTheLinesAtTheSameTime() {
         bench.closed(2, 10);
-        Hash id = bench.home.call(bench.home.teamLead(), new PrepareCareBill(bench.listOf(bench.proposal().entry().orElseThrow())));
+        Hash id = bench.home.call(
+                bench.home.teamLead(),
+                new PrepareCareBill(bench.listOf(bench.proposal().entry().orElseThrow())));
         bench.decide(bench.home, WorkDecision.APPROVE, id);
         CareLines lines = new CareLines(bench.insurer.organisation());
         assertThat(lines.faultOf(bench.work(id))).isEmpty();
@@ -94,7 +95,8 @@ class CareBillingTest {
         bench.region.settle();
         copies.forEach(copy -> bench.insurer.clerk().file(copy));
         bench.decide(bench.insurer, WorkDecision.ACCEPT, id);
-        assertThat(bench.insurer.call(bench.insurer.manager(), new ReceivedCare())).hasSize(1);
+        assertThat(bench.insurer.call(bench.insurer.manager(), new ReceivedCare()))
+                .hasSize(1);
     }
 
     @Test

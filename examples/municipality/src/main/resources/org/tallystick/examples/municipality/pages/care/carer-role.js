@@ -1,12 +1,12 @@
 // A carer's phone. It opens and takes visits without connection, and also after the sign-in has ended.
 /** @import { Screen } from '../kit/router.js' */
 import { Key } from '../../tallystick.js';
-import { SECOND, connectWith, installForOfflineUse, redraw, refresh, session } from '../kit/kit.js';
+import { SECOND, connectWith, installForOfflineUse, isUnreachable, session } from '../kit/kit.js';
 import { staffSignIn } from '../kit/sign-in.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
 import { gate as gateOfStaff } from '../kit/staff.js';
-import { isSignedIn, knownFamilies, outbox } from './carer-phone.js';
-import { drawFamilies, drawFamily } from './carer-screens.js';
+import { knownFamilies, outbox } from './carer-phone.js';
+import { drawFamilies, drawFamily, redrawFamilies } from './carer-screens.js';
 import { t } from './texts.js';
 
 const SEND_INTERVAL = 3 * SECOND;
@@ -32,15 +32,16 @@ export async function gate() {
   return undefined;
 }
 
-/** Draws the screen again when the outbox has changed, unless the carer is typing a visit. */
+/** Sends what waits, while this role is open. */
 async function sendWaiting() {
-  if (!navigator.onLine || !(await isSignedIn())) {
+  if (!navigator.onLine || !/^#\/carer\b/.test(location.hash) || !(await staffSignIn())) {
     return;
   }
+  await gateOfStaff(); // takes the key of a sign-in that was renewed in another tab
   const before = JSON.stringify(outbox().entries());
   await outbox().sendWaiting();
   if (JSON.stringify(outbox().entries()) !== before) {
-    await (/^#\/carer\/?$/.test(location.hash) ? redraw() : refresh());
+    await redrawFamilies();
   }
 }
 
@@ -51,8 +52,7 @@ export const screens = {
   staff: { tab: t('staff.title'), title: t('staff.title'), draw: () => staffList() },
 };
 
-setInterval(sendWaiting, SEND_INTERVAL);
-addEventListener('online', sendWaiting);
+setInterval(() => sendWaiting().catch((error) => isUnreachable(error) || console.error(error)), SEND_INTERVAL);
 installForOfflineUse().catch(() => {
   // The outbox works without the copies, as long as the page stays open.
 });

@@ -19,7 +19,6 @@ import {
   sharedSignIn,
   wordsFor,
 } from '../kit/kit.js';
-import { signInCard } from '../kit/sign-in.js';
 import { freshCases, isSignedIn, knownFamilies, outbox } from './carer-phone.js';
 import { assessForm, correctionForm, indicationForms, visitFields } from './case-forms.js';
 import { addressLine, hoursCard, visitsCard } from './case-parts.js';
@@ -29,6 +28,13 @@ import { t } from './texts.js';
 
 /** How long a carer waits for the server. After that the visit is sent in the background. */
 const PATIENCE = 5 * SECOND;
+
+/** @returns {Promise<void>} does nothing on another screen, where the carer may be typing */
+export async function redrawFamilies() {
+  if (/^#\/carer\/?$/.test(location.hash)) {
+    await redraw();
+  }
+}
 
 /** @returns {Promise<Child>} */
 export async function drawFamilies() {
@@ -58,9 +64,7 @@ function rejectedVisits({ visits }) {
 }
 
 async function offlineNote() {
-  return (await isSignedIn())
-    ? note('warn', t('offline.noConnection'))
-    : [note('warn', t('offline.signInEnded')), signInCard()];
+  return note('warn', (await isSignedIn()) ? t('offline.noConnection') : t('offline.signInEnded'));
 }
 
 function outboxCard() {
@@ -104,7 +108,11 @@ async function enterVisit(family, values) {
     .entries()
     .find(({ id }) => id.endsWith(name));
   const unsent = outbox().save(name, { family, visit: same?.visit ?? visit });
-  const outcome = navigator.onLine ? await Promise.race([outbox().send(unsent), pause(PATIENCE)]) : undefined;
+  const sending = navigator.onLine ? outbox().send(unsent) : undefined;
+  const outcome = sending && (await Promise.race([sending, pause(PATIENCE)]));
+  if (!outcome) {
+    sending?.then(redrawFamilies);
+  }
   if (outcome?.status === 'refused') {
     outbox().remove(unsent);
     throw outcome.problem;

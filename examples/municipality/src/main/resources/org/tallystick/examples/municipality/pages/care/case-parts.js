@@ -1,8 +1,8 @@
 // The parts of a case that all four roles see.
 /** @import { Child } from '../../parts.js' */
 /** @import { CaseView, VisitView } from './types.js' */
-import { DAY, badge, card, el, facts, formatDay, formatList, lines, spread } from '../kit/kit.js';
-import { formatHours, formatVisit } from './hours.js';
+import { DAY, badge, card, el, facts, formatDay, formatList, lines } from '../kit/kit.js';
+import { formatHours, formatVisit, visitWords } from './hours.js';
 import { t } from './texts.js';
 
 const TONES = { OPEN: 'warn', ACCEPTED: 'good', SILENT: 'good', REJECTED: 'bad', REPLACED: 'bad' };
@@ -58,9 +58,11 @@ export function hoursCard({ hours, indication, phase, due }) {
  * When, how long and by whom, and what is unusual about the line.
  * @param {VisitView} visit
  * @param {CaseView} care
+ * @param {Child} [answer] stands beside the times
  * @returns {Child}
  */
-export function visitText({ line, carer, silentFrom }, care) {
+export function visitText({ line, carer, silentFrom }, care, answer) {
+  const { day, times } = visitWords(line);
   const before = care.visits.slice(
     0,
     care.visits.findIndex((other) => other.line.id === line.id),
@@ -76,7 +78,8 @@ export function visitText({ line, carer, silentFrom }, care) {
   const hours = line.quarters > 0 ? formatHours(line.quarters) : t('visit.none');
   return el(
     'div.care-visit',
-    el('b', formatVisit(line)),
+    el('b', day),
+    el('div.care-times', el('b', times), answer),
     el('div', t('visit.by', { hours, carer })),
     remarks.filter(Boolean).map((remark) => el('small', remark)),
   );
@@ -90,11 +93,13 @@ export function visitText({ line, carer, silentFrom }, care) {
  * @returns {HTMLElement}
  */
 export function visitsCard(care, visits, below) {
-  const sorted = [...visits].reverse().sort((first, other) => Date.parse(other.line.start) - Date.parse(first.line.start));
+  const sorted = [...visits]
+    .reverse()
+    .sort((first, other) => Date.parse(other.line.start) - Date.parse(first.line.start));
   const items = sorted.map((visit) => {
     const { answer } = visit.line;
     const shown = !visit.counts && (answer === 'ACCEPTED' || answer === 'SILENT') ? 'REPLACED' : answer;
-    return [spread(visitText(visit, care), badge(TONES[shown], t(`answer.${shown}`))), below?.(visit)];
+    return [visitText(visit, care, badge(TONES[shown], t(`answer.${shown}`))), below?.(visit)];
   });
   return card(t('visits.title'), lines(items, t('visits.none')));
 }

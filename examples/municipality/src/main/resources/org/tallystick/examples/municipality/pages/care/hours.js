@@ -85,12 +85,12 @@ export function typedTimes({ start, quarters }) {
 }
 
 /**
- * Such as "Monday 1 March, 08:00 to 12:00".
+ * Such as "Monday 1 March" and "08:00 to 12:00". A visit that is struck out has no times.
  * @param {{start: string, quarters: number}} visit
  * @param {Language} [chosen]
- * @returns {string}
+ * @returns {{day: string, times?: string}}
  */
-export function formatVisit(visit, chosen = language) {
+export function visitWords(visit, chosen = language) {
   const { from, until } = typedTimes(visit);
   const day = new Date(visit.start).toLocaleDateString(chosen === 'nl' ? 'nl-NL' : 'en-GB', {
     weekday: 'long',
@@ -98,6 +98,17 @@ export function formatVisit(visit, chosen = language) {
     month: 'long',
     timeZone: settings.timeZone,
   });
-  const text = visit.quarters > 0 ? t.in(chosen)('visit.times', { day, from, until }) : day;
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  const times = visit.quarters > 0 ? t.in(chosen)('visit.times', { from, until }) : undefined;
+  return { day: day.charAt(0).toUpperCase() + day.slice(1), times };
+}
+
+/**
+ * Both on one line.
+ * @param {{start: string, quarters: number}} visit
+ * @param {Language} [chosen]
+ * @returns {string}
+ */
+export function formatVisit(visit, chosen = language) {
+  const { day, times } = visitWords(visit, chosen);
+  return times ? `${day}, ${times}` : day;
 }

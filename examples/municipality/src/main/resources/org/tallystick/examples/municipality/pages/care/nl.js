@@ -24,7 +24,7 @@ export default {
 
   'visits.title': 'Bezoeken',
   'visits.none': 'Er zijn nog geen bezoeken.',
-  'visit.times': '{day}, {from} tot {until}',
+  'visit.times': '{from} tot {until}',
   'visit.by': '{hours}, {carer}',
   'visit.none': 'Geen zorg gegeven',
   'visit.corrects': 'Dit is een verbetering. Eerst stond er: {visit}.',
@@ -72,7 +72,7 @@ export default {
   'hospital.remove': 'Deze dag weghalen',
   'team.title': 'Wie de zorg geeft',
   'team.carers': 'Kraamverzorgenden',
-  'team.hint': 'Collega’s staan hier nadat ze één keer zijn ingelogd.',
+  'team.hint': 'Collega’s staan hier nadat ze zich één keer hebben aangemeld.',
   'team.midwife': 'Verloskundige',
   'team.noMidwife': 'Nog niet bekend',
 
@@ -141,7 +141,7 @@ export default {
   'erase.sure': 'De moeder heeft erom gevraagd, of de termijn is voorbij',
   'erase.save': 'Collega om goedkeuring vragen',
 
-  'letter.printNow': 'Print deze brief nu. De code wordt nergens bewaard. Geef hem niet mee aan een collega.',
+  'letter.printNow': 'Print deze brief nu. De code wordt nergens bewaard. Geef hem niet aan de kraamverzorgende.',
   'letter.date': 'Datum',
   'letter.greeting': 'Beste {name},',
   'letter.subject': 'Uw kraamzorg op uw telefoon',
@@ -167,7 +167,7 @@ export default {
   'family.noConsent': 'De moeder heeft geen toestemming gegeven. Houd de uren zolang op papier bij.',
   'family.birthFirst': 'Vul eerst de geboorte in en controleer de indicatie.',
   'offline.noConnection': 'Er is geen verbinding. U kunt wel bezoeken invullen.',
-  'offline.signInEnded': 'U bent niet meer ingelogd. U kunt wel bezoeken invullen. Log in om ze te versturen.',
+  'offline.signInEnded': 'U bent niet meer aangemeld. U kunt wel bezoeken invullen. Meld u aan om ze te versturen.',
   'outbox.title': 'Nog niet verstuurd',
   'outbox.waits': 'Dit wordt vanzelf verstuurd. Open deze pagina binnen zeven dagen.',
   'outbox.again': 'Opnieuw proberen',
@@ -202,7 +202,7 @@ export default {
   'log.rejected': 'Dank u. Dit telt niet mee. Vertel uw kraamverzorgende wat er niet klopt.',
   'log.over': 'Uw kraamzorg bij ons is klaar. Klopt er toch iets niet? Bel ons.',
   'choices.title': 'Mijn keuzes',
-  'choices.letters': 'Wij maakten een brief voor u op {days}. Hebt u er een niet gekregen? Bel ons.',
+  'choices.letters': 'Wij maakten een brief voor u op {days}. Mist u een brief? Bel ons.',
   'withdraw.title': 'Ik wil stoppen',
   'withdraw.hint':
     'Er komen geen bezoeken meer bij. Uw verzekeraar krijgt van hier niets meer. Wat verstuurd is blijft.',
@@ -269,7 +269,7 @@ export default {
   'reason.CareLogFull': 'In dit dossier is geen ruimte meer. Handel de rest op papier af.',
   'reason.MidwifeIsCarer': 'De verloskundige moet een ander zijn dan de kraamverzorgenden.',
   'reason.CarerPrintedLetter': 'Een kraamverzorgende van dit dossier mag de brief van de moeder niet printen.',
-  'reason.NotCareStaff': 'Deze persoon is nooit met die rol ingelogd.',
+  'reason.NotCareStaff': 'Deze persoon heeft zich nooit met die rol aangemeld.',
   'reason.NoCareAgreement': 'Er is geen zorgovereenkomst met deze verzekeraar.',
   'reason.CareLetterUnknown': 'Wij kennen deze code niet. Hebt u een nieuwere brief? Gebruik die, of bel ons.',
   'reason.CareLetterUsed': 'Deze code is al gebruikt. Was u dat niet? Bel ons meteen.',
