@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -31,6 +33,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.SettingException;
@@ -145,6 +148,14 @@ class ApplicationTest {
     }
 
     @Test
+    void aMemberThatDoesNotValidateCanBeTheSecondHolder() {
+        options.put(Application.SECOND_HOLDER, "observer");
+        assertThat(all(mandateOn(genesis("town").closedNetwork()), SetClass.class)
+                        .map(SetClass::nodes))
+                .containsOnly(List.of(key("town").publicKey(), key("observer").publicKey()));
+    }
+
+    @Test
     void theServiceOfAnAuditorBecomesInspectorOfTheAudited() {
         options.put(Application.AUDITS, "city");
         assertThat(all(mandateOn(genesis("town")), Grant.class).map(Grant::holder))
@@ -172,10 +183,13 @@ class ApplicationTest {
         return genesis;
     }
 
-    /** A mandate asks its ledger only for the genesis and the present configuration. */
+    /** A mandate asks its ledger only for the genesis, the present configuration and the members. */
     private List<Call<?>> mandateOn(Genesis.Builder builder) {
         Genesis genesis = builder.build();
-        Map<String, Object> answers = Map.of("genesis", genesis, "config", genesis.config());
+        Directory.Organisation observer = new Directory.Organisation(
+                "observer", 1, List.of(new NodeId(key("observer").publicKey())));
+        CompletableFuture<Directory> members = CompletableFuture.completedFuture(new Directory(1, List.of(observer)));
+        Map<String, Object> answers = Map.of("genesis", genesis, "config", genesis.config(), "query", members);
         Ledger ledger = (Ledger) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Ledger.class},
