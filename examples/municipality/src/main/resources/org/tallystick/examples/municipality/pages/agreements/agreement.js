@@ -26,7 +26,7 @@ import { checkedText } from './contract-text.js';
 import { act, isOutsider, nextStep } from './next-step.js';
 import { t } from './texts.js';
 
-const BETWEEN_LOOKS = 3 * SECOND;
+const BETWEEN_LOOKS = 2 * SECOND;
 
 /**
  * @param {Record<string, string>} parameters `id`, and perhaps `version`
@@ -49,7 +49,7 @@ export async function drawAgreement({ id, version }, signal) {
 }
 
 /**
- * Draws the screen again when another person has acted.
+ * Draws the screen again when another person has acted, unless the reader is acting too.
  * @param {AgreementView} first
  * @param {object} wanted
  * @param {AbortSignal} signal
@@ -58,7 +58,8 @@ async function follow(first, wanted, signal) {
   /** @param {AgreementView} view */
   const progress = ({ turn, standing, shown }) => JSON.stringify([turn, standing, shown.after.parties]);
   let latest = first;
-  while (!signal.aborted && progress(latest) === progress(first)) {
+  const isActing = () => document.querySelector('main button[aria-disabled]') !== null;
+  while (!signal.aborted && (progress(latest) === progress(first) || isActing())) {
     await pause(BETWEEN_LOOKS);
     if (!signal.aborted && !document.hidden) {
       latest = await read('ShowAgreement', wanted).catch(() => first);
