@@ -31,7 +31,6 @@ class AgreementPagesIT extends TownBrowser {
         TermsDesk.publish(client);
         client.catchUpWith(supplier);
 
-        long began = System.nanoTime(); // TEMP
         speak("en");
         Page desk = staff(client, Organisation.BUDGET_HOLDER, 1, "contracts/new-agreement");
         Hash id = propose(desk);
@@ -58,34 +57,6 @@ class AgreementPagesIT extends TownBrowser {
         client.catchUpWith(supplier);
         approveAmendment(desk, amendment);
         assertThat(TermsDesk.show(client, id).row().orElseThrow().version()).isEqualTo(2);
-        // TEMP
-        System.out.println("TEMP main took " + (System.nanoTime() - began) / 1000000);
-        desk.setDefaultTimeout(12000);
-        MadeUpOrganisation third = town.organisation(Cast.INSURER);
-        TermsDesk.publish(third);
-        client.catchUpWith(third);
-        go(desk, "contracts/transfer-agreement?id=" + id.toHex());
-        desk.selectOption("[name=other]", third.id());
-        look(desk, "Party that leaves", "agreement-t1");
-        press(desk, "Read the text");
-        look(desk, "the party below leaves", "agreement-t2");
-        go(desk, "contracts/new-agreement?template=care");
-        desk.evaluate("document.querySelectorAll('details').forEach(d => d.open = true)");
-        desk.fill("[name=templateName]", "Ours");
-        desk.press("[name=templateName]", "Enter");
-        look(desk, "The template is saved", "agreement-t3");
-        go(desk, "contracts/new-agreement?template=own%3AOurs");
-        desk.selectOption("[name=other]", third.id());
-        desk.fill("[name=ratePrice0]", "60");
-        desk.fill("[name=maximum]", "50000");
-        desk.press("[name=maximum]", "Enter");
-        read(desk, "closed cases");
-        go(desk, "contracts/agreement?id=" + id.toHex());
-        press(desk, "Give notice");
-        desk.check("[name=sure]");
-        press(desk, "End on this day", "Open the order");
-        look(desk, "Give notice, with", "agreement-t4");
-        // END
     }
 
     private Hash propose(Page desk) throws IOException {

@@ -45,7 +45,7 @@ export async function drawAgreement({ id, version }, signal) {
     follow(view, wanted, signal);
   }
   const beside = [await nextStep(view, isReadable), warnings(view), isReadable && textCard(view), changeCard(view)];
-  return [noticeNote(view), el('div.columns.agreement', el('div.screen', beside), text)];
+  return [replacedNote(view), noticeNote(view), el('div.columns.agreement', el('div.screen', beside), text)];
 }
 
 /**
@@ -68,6 +68,15 @@ async function follow(first, wanted, signal) {
   if (!signal.aborted) {
     await redraw();
   }
+}
+
+/**
+ * Is printed too, since the text alone says only that it was signed.
+ * @param {AgreementView} view
+ */
+function replacedNote({ row: agreed, shown }) {
+  const version = agreed?.version ?? 0;
+  return shown.after.version < version && note('warn', t('versions.replaced', { version }));
 }
 
 /**

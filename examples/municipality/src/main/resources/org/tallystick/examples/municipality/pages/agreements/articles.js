@@ -57,7 +57,7 @@ function parties(view, { t }) {
   const line = (key, { party, particulars: known }) => {
     const number = known && `${t(`text.register.${known.kind}`)} ${known.number}`;
     const details = known ? [known.name, known.street, `${known.postcode} ${known.city}`, number] : [party.name];
-    return { key, name: t(`text.side.${key}`), text: details.join(', ') };
+    return { key, name: t(`text.side.${key}`), text: details.join('\n') };
   };
   const [client, supplier, leaving] = view.parties;
   return [
@@ -213,13 +213,13 @@ export function articlesOf(view, language) {
  * The clauses in which two texts differ.
  * @param {Article[]} before
  * @param {Article[]} after
- * @returns {{number: number, title: string, before?: Clause, after?: Clause}[]} with number and title of the article
+ * @returns {{number: number, before?: Clause, after?: Clause}[]} with the number of the article
  */
 export function changedClauses(before, after) {
-  return after.flatMap(({ title, clauses }, index) => {
+  return after.flatMap(({ clauses }, index) => {
     const [old, next] = [before[index].clauses, clauses].map((all) => new Map(all.map((each) => [each.key, each])));
     return [...new Set([...next.keys(), ...old.keys()])]
-      .map((key) => ({ number: index + 1, title, before: old.get(key), after: next.get(key) }))
+      .map((key) => ({ number: index + 1, before: old.get(key), after: next.get(key) }))
       .filter((pair) => pair.before?.text !== pair.after?.text || pair.before?.name !== pair.after?.name);
   });
 }

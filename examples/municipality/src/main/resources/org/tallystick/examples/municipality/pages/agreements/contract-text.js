@@ -40,14 +40,24 @@ export async function checkedText(agreement, { before, after }, hash) {
  * @param {Article[]} articles
  */
 function differenceCard(earlier, articles) {
-  /** @type {(mark: 'del' | 'ins', clause?: Clause) => Child} */
-  const side = (mark, clause) => {
-    const words = clause && [clause.name && [el('bdi', clause.name), ' – '], el('bdi', clause.text)];
-    return words && el('p', el('span.soft', t(`difference.${mark}`)), el('span', el(mark, words)));
+  /** @type {(mark: 'del' | 'ins', label: string, clause?: Clause) => Child} */
+  const side = (mark, label, clause) => {
+    const words = clause && [
+      clause.name && [el('bdi', clause.name), ' – '],
+      el('bdi', clause.text.replaceAll('\n', ', ')),
+    ];
+    return words && el('p', el('span.soft', label), el('span', el(mark, words)));
   };
-  const items = changedClauses(articlesOf(earlier, LANGUAGE), articles).map(({ number, title, before, after }) =>
-    el('li', el('b', t('text.article', { number, title })), side('del', before), side('ins', after)),
-  );
+  const changed = changedClauses(articlesOf(earlier, LANGUAGE), articles);
+  const items = articles.flatMap(({ title }, index) => {
+    const pairs = changed
+      .filter(({ number }) => number === index + 1)
+      .map(({ before, after }) => [
+        side('del', after ? t('difference.before') : t('difference.removed'), before),
+        side('ins', before ? t('difference.after') : t('difference.added'), after),
+      ]);
+    return pairs.length > 0 ? [el('li', el('b', t('text.article', { number: index + 1, title })), pairs)] : [];
+  });
   const list = items.length > 0 ? el('ul.lines.changes.clause-changes', items) : el('p', t('difference.none'));
   return el('div.screen', card(t('difference.title', { version: earlier.version }), list));
 }
@@ -65,7 +75,7 @@ function contractText(agreement, view, articles) {
     el('h2', wording.title),
     articles.map(articleText),
     el(
-      'div.signing',
+      'div.contract-end',
       el('h3', t('text.signatures')),
       el('div.signatures', parties.map(signature)),
       el('p.fingerprints', t('text.id'), ' ', el('code', agreement), el('br'), t('text.hash'), ' ', el('code', hash)),

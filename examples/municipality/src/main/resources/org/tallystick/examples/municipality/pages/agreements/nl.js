@@ -130,8 +130,8 @@ export default {
   'versions.print': 'Afdrukken',
   'difference.title': 'Wat verandert ten opzichte van versie {version}',
   'difference.none': 'Niets: de tekst is gelijk.',
-  'difference.del': 'Was',
-  'difference.ins': 'Wordt',
+  'difference.before': 'Was',
+  'difference.after': 'Wordt',
   'change.title': 'Wijzigen of beëindigen',
   'change.askClient': 'Vraag uw opdrachtgever om een wijziging voor te stellen als u andere voorwaarden wilt.',
   'amend.button': 'Wijzigen',
@@ -369,4 +369,7 @@ export default {
   'text.transaction': 'Transactie',
   'text.id': 'Overeenkomst in het grootboek:',
   'text.hash': 'Vingerafdruk van deze versie:',
+  'difference.added': 'Nieuw',
+  'difference.removed': 'Vervalt',
+  'versions.replaced': 'Deze versie geldt niet meer. Versie {version} heeft haar vervangen.',
 };

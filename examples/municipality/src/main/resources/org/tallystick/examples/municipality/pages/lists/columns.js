@@ -20,7 +20,7 @@ const MAX_SHOWN = 40;
  */
 export function columnsPart({ lines, mapping: suggested, required }, wanted) {
   const mapping = structuredClone(suggested);
-  const fields = el('div.columns');
+  const fields = el('div.list-columns');
   const draw = () =>
     fill(
       fields,
