@@ -1,0 +1,71 @@
+package org.tallystick.examples.municipality.agreements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
+import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
+import org.tallystick.examples.municipality.work.BenchWork;
+import org.tallystick.model.Amount;
+
+class TermsOrdersTest {
+    private final BenchRegion region = new BenchRegion();
+    private final BenchWork work = new BenchWork(region, "village", terms -> terms);
+    private final BenchOrganisation town = region.organisation("town");
+    private final BenchOrganisation village = region.organisation("village");
+
+    private TermsBuilder amendment() {
+        Agreements agreements = new Agreements(town.organisation());
+        Agreed agreed =
+                agreements.get(agreements.idsOf(town.organisation().party()).get(0));
+        return TermsBuilder.after(new OfferedTerms(agreed.id(), agreed.version(), agreed.terms(), agreed.wording()));
+    }
+
+    @Test
+    void theApproversOfAnAmendmentAreWarnedOfTheStatementsThatLapse() {
+        work.approved("Anna;Adviser;;10");
+        OfferedTerms offer = amendment().price(0, 9_000).build();
+        Note lapse = Note.warning("OpenStatementsLapse", "amount", Amount.of(80_000));
+
+        Draft proposal = town.call(town.budgetHolder(0), new ProposeAgreement(offer));
+        assertThat(town.notes(proposal)).containsExactly(lapse);
+        town.approve(proposal);
+        assertThat(town.notes(proposal)).isEmpty();
+        assertThat(village.notes(village.call(village.budgetHolder(0), BenchTerms.signing(offer))))
+                .containsExactly(lapse);
+    }
+
+    @Test
+    void noOrderIsPreparedForLessThanWhatIsAccepted() {
+        work.billed("Anna;Adviser;;100");
+        town.refuses(
+                "BelowAccepted",
+                town.budgetHolder(0),
+                new ProposeAgreement(amendment().maximum(799_999).build()));
+        town.refuses("BelowAccepted", town.budgetHolder(0), new ChangeYearBudget(2027, Amount.of(799_999)));
+    }
+
+    @Test
+    void anOrderThatTheOtherSideHasOvertakenDoesNotBlockTheSignature() {
+        Draft own = town.call(
+                town.budgetHolder(0),
+                new ProposeAgreement(amendment().price(0, 7_000).build()));
+        town.refuses(
+                "TermsOrderWaits",
+                town.budgetHolder(1),
+                new ProposeAgreement(amendment().build()));
+        OfferedTerms theirs = amendment().price(0, 9_000).build();
+        village.carryOut(new ProposeAgreement(theirs));
+
+        town.carryOut(BenchTerms.signing(theirs));
+
+        assertThat(town.tryToApprove(own)).containsExactly("OutOfDate");
+    }
+}
