@@ -26,6 +26,7 @@ import org.tallystick.examples.municipality.care.CareBilling.ReceivedLine;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.CareDesk;
 import org.tallystick.examples.municipality.demo.Cast;
 import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
@@ -217,6 +218,9 @@ class CareLogIT extends TownBrowser {
                 .filteredOn(line -> line.insured().equals(POLICY))
                 .extracting(ReceivedLine::quarters, ReceivedLine::extra)
                 .containsExactly(tuple(22, 10));
+        // The next test in this region finds no entry under way.
+        insurer.catchUpWith(home);
+        new BooksDesk(insurer).awaitDelivered();
     }
 
     /** In hexadecimal: the mother's details and their plain hashes, and the start of a visit as a contract would encode it. */
