@@ -63,6 +63,7 @@ export default {
   'work.noticeReceived': 'Notice: unless you dispute this before {at:moment}, it counts as accepted.',
   'work.wish': 'The client asks for a credit:',
   'work.outdated': 'The agreement was amended before this was accepted. The supplier must prepare it again.',
+  'work.wordsAway': 'The client’s words cannot be read now, or have been erased.',
   'work.correct': 'Correct',
   'bar.PREPARER': 'You have prepared this, so a colleague approves it.',
   'bar.MANDATE': 'This is beyond your mandate of {mandate:money}. Ask a colleague with a higher one.',
@@ -246,7 +247,8 @@ export default {
   'reason.AboveAgreed':
     'This is more than the agreement has left. State less, or have its maximum raised by an amendment.',
   'reason.AboveYearBudget': 'The client’s budget for that year has too little left. Ask the client to set or raise it.',
-  'reason.TooManyOpen': 'This agreement has 200 open statements. Have some of them signed or withdrawn first.',
+  'reason.Stopped': 'The members have stopped this for now. Try again when the stop has ended.',
+  'reason.TooManyOpen': 'This agreement has too many open or unbilled statements. Have some of them settled first.',
   'reason.NotInFunction':
     'You do not have the function for this, have left, or are signed out. ' +
     'Sign in again, or ask a colleague who has it.',

@@ -65,6 +65,7 @@ export default {
   'work.wish': 'De opdrachtgever vraagt om creditering:',
   'work.outdated':
     'De overeenkomst is gewijzigd voordat dit was geaccepteerd. De leverancier moet het opnieuw opstellen.',
+  'work.wordsAway': 'De toelichting van de opdrachtgever is nu niet te lezen, of is gewist.',
   'work.correct': 'Corrigeren',
   'bar.PREPARER': 'U hebt dit opgesteld, dus een collega keurt het goed.',
   'bar.MANDATE': 'Dit gaat boven uw mandaat van {mandate:money}. Vraag een collega met een hoger mandaat.',
@@ -258,7 +259,9 @@ export default {
   'reason.AboveYearBudget':
     'Van het jaarbudget van de opdrachtgever is te weinig over. ' +
     'Vraag de opdrachtgever het vast te stellen of te verhogen.',
-  'reason.TooManyOpen': 'Deze overeenkomst heeft 200 open verklaringen. Laat er eerst een aantal tekenen of intrekken.',
+  'reason.Stopped': 'De leden hebben dit tijdelijk stilgezet. Probeer het opnieuw als dat voorbij is.',
+  'reason.TooManyOpen':
+    'Deze overeenkomst heeft te veel open of ongefactureerde verklaringen. Handel er eerst een aantal af.',
   'reason.NotInFunction':
     'U hebt hiervoor niet de functie, bent uit dienst of bent afgemeld. ' +
     'Meld u opnieuw aan, of vraag een collega die de functie heeft.',

@@ -67,6 +67,7 @@ export async function drawPeriod({ agreement, period }) {
           ordered.map((work) => statementPart(work, view, titleOf(work))),
           t('period.empty'),
         ),
+        allAtOnce(works),
       ),
     ),
     signable.length > 0 &&
@@ -75,9 +76,7 @@ export async function drawPeriod({ agreement, period }) {
         el('p', t(`sign.meaning.${decision}`)),
         summary,
         el('div.signing', buttons({ label: t(`sign.${decision}`), run: () => decide(decision, [...ticked]) })),
-        allAtOnce(works),
       ),
-    signable.length === 0 && allAtOnce(works) && card(null, allAtOnce(works)),
     heading.takesStatements && row(linkButton(pathInRole('new-statement', { agreement, period }), t('period.add'))),
   ];
 }

@@ -83,7 +83,7 @@ function previewCard({ works, batches, remarks }, place, isCredit) {
       note('warn', t('preview.nothingNew'), ' ', link(periodPath(place), t('preview.seePeriod'))),
     !isBlocked &&
       count > 0 && [
-        el('div.statements', lines(works.map(draftedPart))),
+        el('div.statements', lines(works.map((work) => draftedPart(work, isCredit)))),
         form([el('p', el('b', summary)), needsLook && confirmation(t('preview.sure'))], {
           label: t('preview.sign'),
           run: sign,
@@ -92,14 +92,15 @@ function previewCard({ works, batches, remarks }, place, isCredit) {
   ];
 }
 
-/** @param {Draft['works'][number]} work */
-function draftedPart({ sheet, items, cents, isCorrection }) {
+/**
+ * @param {Draft['works'][number]} work
+ * @param {boolean} isCredit
+ */
+function draftedPart({ sheet, items, cents, isCorrection }, isCredit) {
+  const name = isCredit ? t('credit.title') : sheet.worker || items[0].name;
   const days = daysList(sheet, items);
   return [
-    spread(
-      [el('b', sheet.worker || items[0].name), isCorrection && badge('warn', t('preview.correction'))],
-      el('b', formatMoney(cents)),
-    ),
+    spread([el('b', name), isCorrection && badge('warn', t('preview.correction'))], el('b', formatMoney(cents))),
     itemLines(items),
     sheet.remark && el('p', el('q', sheet.remark)),
     days && el('div.more', disclosure(t('preview.days'), days)),

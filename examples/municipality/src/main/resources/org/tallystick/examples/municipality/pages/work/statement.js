@@ -26,7 +26,7 @@ import {
 } from '../kit/kit.js';
 import { disputePart, withdrawalPart } from './decisions.js';
 import { t } from './texts.js';
-import { daysList, itemLines, remarkText, signedCents, stateBadge } from './words.js';
+import { counts, daysList, itemLines, remarkText, signedCents, stateBadge } from './words.js';
 
 const SETTLED = ['BILLED', 'CORRECTED', 'WITHDRAWN', 'DISPUTED', 'OUTDATED'];
 const SHORT_ID = 8;
@@ -41,7 +41,7 @@ export function statementPart(work, view, title) {
   const { state, invoice, credited } = work.row;
   const creditedCents = sum(credited.map(({ amount }) => amount));
   return [
-    spread([title, stateBadge(state)], el('b', formatMoney(signedCents(work)))),
+    spread([title, stateBadge(state)], el(counts(state) ? 'b' : 's.uncounted', formatMoney(signedCents(work)))),
     itemLines(work.items),
     work.sheet?.remark && el('p', el('q', work.sheet.remark)),
     invoice &&
@@ -101,6 +101,7 @@ function objectionPart({ id, row: { state, objection, entry }, note: words }, ma
   return note(
     'bad',
     objection ? [el('b', t(`ground.${objection.ground}`)), words && el('p', el('q', words))] : t('work.outdated'),
+    objection?.note && !words && el('p', t('work.wordsAway')),
     mayCorrect && row(linkButton(path, t('work.correct'))),
   );
 }

@@ -57,7 +57,7 @@
  * @property {string} [corrects]
  * @property {State} state
  * @property {Trail} trail
- * @property {{ground: ChosenGround | 'LINES_MISSING' | 'LINES_DIFFER'}} [objection]
+ * @property {{ground: ChosenGround | 'LINES_MISSING' | 'LINES_DIFFER', note?: string}} [objection]
  * @property {{supplier: {name: string}, year: number, number: number}} [invoice]
  * @property {Priced[]} credited
  */
