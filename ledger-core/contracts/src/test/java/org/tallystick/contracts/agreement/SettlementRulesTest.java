@@ -170,6 +170,20 @@ class SettlementRulesTest extends BooksBench {
     }
 
     @Test
+    void theLargestSettlementFitsInATransaction() throws ContractRevert {
+        InvoiceId[] ids = new InvoiceId[InvoiceRecords.MAX_SETTLED];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = work(billed(hours(JANUARY, "number " + i, 1))).invoice().orElseThrow();
+        }
+        long sum = ids.length * gross(ids[0]);
+        client.send(new InvoiceRecords.NoteBooked(client.party, List.of(ids)));
+        payPlainly(sum, ids);
+        pay(client, ids[0], sum);
+        assertThat(dues(ids[ids.length - 1]).clientWord())
+                .isEqualTo(new InvoiceRecords.BookWord(true, dues(ids[0]).gross()));
+    }
+
+    @Test
     void anOrderForOlderParticularsFails() throws ContractRevert {
         supplier.order(new PublishParticulars(supplier.party, 2, particulars(oin(2), VAT_NUMBER)));
         assertReverts(new OutOfDate(), () -> payPlainly(gross, first));
