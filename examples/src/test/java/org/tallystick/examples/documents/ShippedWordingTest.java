@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 /** Every contract that is shipped can be read in English and Dutch. It finds them in the sources, so none is missed. */
 class ShippedWordingTest {
@@ -56,19 +56,20 @@ class ShippedWordingTest {
             return;
         }
         RecordContract contract = (RecordContract) type.getConstructor().newInstance();
-        Wording.check(contract, WITHOUT_UNIT.getOrDefault(contract.id().name(), Set.of()), "en", "nl");
+        SchemaWording.check(contract, WITHOUT_UNIT.getOrDefault(contract.id().name(), Set.of()), "en", "nl");
     }
 
     /** An application is built after this module, so one of its own tests has to make the check. */
     private static void requireCheckInOwnModule(Shipped shipped) throws IOException {
         Path tests = Path.of(shipped.source().toString().replaceFirst("src.main.*", ""), "src", "test");
-        Pattern call = Pattern.compile("Wording\\.check\\(\\s*new " + shipped.name() + "\\([^;]*\"en\",\\s*\"nl\"\\)");
+        Pattern call =
+                Pattern.compile("SchemaWording\\.check\\(\\s*new " + shipped.name() + "\\([^;]*\"en\",\\s*\"nl\"\\)");
         boolean isChecked = false;
         for (Path test : javaFiles(tests)) {
             isChecked |= call.matcher(Files.readString(test)).find();
         }
         assertThat(isChecked)
-                .as("a test in %s calls Wording.check(new %s(), \"en\", \"nl\")", tests, shipped.name())
+                .as("a test in %s calls SchemaWording.check(new %s(), \"en\", \"nl\")", tests, shipped.name())
                 .isTrue();
     }
 

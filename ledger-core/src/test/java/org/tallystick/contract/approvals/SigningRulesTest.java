@@ -49,7 +49,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 class SigningRulesTest {
     private static final Step PAY = step(new Till.Pay(5));
@@ -197,6 +197,7 @@ class SigningRulesTest {
 
     @Test
     void everyRecordCanBeReadInBothLanguages() {
-        assertThatCode(() -> Wording.check(new ApprovalsContract(), "en", "nl")).doesNotThrowAnyException();
+        assertThatCode(() -> SchemaWording.check(new ApprovalsContract(), "en", "nl"))
+                .doesNotThrowAnyException();
     }
 }

@@ -49,7 +49,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 /** The contract against callers that send whatever its schema allows. */
 class DossierContractTest {
@@ -221,6 +221,6 @@ class DossierContractTest {
 
     @Test
     void hasItsWordsInBothLanguages() {
-        Wording.check(new DossierContract(), "en", "nl");
+        SchemaWording.check(new DossierContract(), "en", "nl");
     }
 }

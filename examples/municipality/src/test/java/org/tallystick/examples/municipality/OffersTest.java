@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 class OffersTest {
     @Test
     void hasItsWordsInBothLanguages() {
-        Wording.check(new Offers(), "en", "nl");
+        SchemaWording.check(new Offers(), "en", "nl");
     }
 }

@@ -8,12 +8,12 @@ import org.tallystick.contract.Contract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.testkit.ReleasedSchemas;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 class AgreementTest {
     @Test
     void peopleCanReadAllOfItInEnglishAndDutch() {
-        Wording.check(new Agreement(), "en", "nl");
+        SchemaWording.check(new Agreement(), "en", "nl");
     }
 
     @Test

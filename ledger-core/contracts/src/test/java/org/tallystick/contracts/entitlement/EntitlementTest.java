@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.ReleasedSchemas;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 class EntitlementTest {
     @Test
     void peopleCanReadAllOfItInEnglishAndDutch() {
-        Wording.check(new Entitlement(), "en", "nl");
+        SchemaWording.check(new Entitlement(), "en", "nl");
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.paper.Pins.TryPin;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.Wording;
+import org.tallystick.testkit.SchemaWording;
 
 class PinsTest {
     private static final PinId PIN = new PinId("delft", Hash.ZERO);
@@ -29,7 +29,7 @@ class PinsTest {
 
     @Test
     void hasItsWordsInBothLanguages() {
-        Wording.check(new Pins(), "en", "nl");
+        SchemaWording.check(new Pins(), "en", "nl");
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.tallystick.contract.Unit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class WordingTest {
+class SchemaWordingTest {
     private static final String DUTCH = """
             Collect = Innen: {consent}
             Consent = {sender} betaalt {price.amount}.
@@ -95,19 +95,19 @@ class WordingTest {
 
     @Test
     void aContractWithAllItsWordsPasses() {
-        assertThatCode(() -> Wording.check(new Pool(DUTCH), "nl")).doesNotThrowAnyException();
+        assertThatCode(() -> SchemaWording.check(new Pool(DUTCH), "nl")).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @MethodSource("lines")
     void noLineCanBeLeftOut(String line) {
         Pool pool = new Pool(("\n" + DUTCH).replace("\n" + line, ""));
-        assertThatThrownBy(() -> Wording.check(pool, "nl")).hasMessageContaining(" needs a ");
+        assertThatThrownBy(() -> SchemaWording.check(pool, "nl")).hasMessageContaining(" needs a ");
     }
 
     @Test
     void inEnglishNamesAreWordsButNoSentences() {
-        assertThatThrownBy(() -> Wording.check(new Pool(DUTCH), "en"))
+        assertThatThrownBy(() -> SchemaWording.check(new Pool(DUTCH), "en"))
                 .hasMessageContaining("en: Consent needs a sentence")
                 .hasMessageNotContaining("needs a word");
     }
@@ -115,18 +115,18 @@ class WordingTest {
     @Test
     void placeholdersAndLabelsMustNameSomething() {
         Pool pool = new Pool(DUTCH.replace("{price.amount}", "{price.amout}") + "colour = kleur");
-        assertThatThrownBy(() -> Wording.check(pool, "nl"))
+        assertThatThrownBy(() -> SchemaWording.check(pool, "nl"))
                 .hasMessageContaining("Consent has no field for {price.amout}")
                 .hasMessageContaining("colour has a label, but names nothing");
     }
 
     @Test
     void everyAmountNeedsAUnitUnlessItIsExcused() {
-        assertThatThrownBy(() -> Wording.check(new Unitless()))
+        assertThatThrownBy(() -> SchemaWording.check(new Unitless()))
                 .hasMessageContaining("Pay.price needs a @Unit")
                 .hasMessageContaining("Pay has an amount without a unit")
                 .hasMessageContaining("the unit of Pay.tip must name each value");
-        assertThatThrownBy(() -> Wording.check(new Unitless(), Set.of("Pay.price", "Pay")))
+        assertThatThrownBy(() -> SchemaWording.check(new Unitless(), Set.of("Pay.price", "Pay")))
                 .satisfies(error -> assertThat(error.getMessage()).hasLineCount(2));
     }
 

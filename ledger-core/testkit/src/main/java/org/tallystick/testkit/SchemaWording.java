@@ -8,7 +8,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.schema.ContractSchema;
 
 /**
- * Checks that people can read all of a contract in their language: {@code Wording.check(new Voucher(), "en", "nl")}.
+ * Checks that people can read all of a contract in their language: {@code SchemaWording.check(new Voucher(), "en", "nl")}.
  *
  * <ul>
  *   <li>Every call, event, reason and statement has a sentence, and every query a label.
@@ -18,8 +18,8 @@ import org.tallystick.schema.ContractSchema;
  *   <li>Every amount has a unit. An amount that is no field, such as an answer, takes the unit that all fields share.
  * </ul>
  */
-public final class Wording {
-    private Wording() {}
+public final class SchemaWording {
+    private SchemaWording() {}
 
     /**
      * Checks a contract.
