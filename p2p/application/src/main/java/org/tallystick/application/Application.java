@@ -65,7 +65,8 @@ public abstract class Application implements NodeApplication {
 
         /**
          * Defines a part that only the staff with some roles oversee. Other staff do not see the orders of those roles' offices,
-         * nor the journal's entries for the part's operations, nor before and after of its dossiers.
+         * nor the journal's entries for the part's operations, nor before and after of its dossiers. A role counts only if it has
+         * {@link #oversight}, or for orders if it signs any.
          *
          * @param part registers the kinds and operations; it defines no further department
          */

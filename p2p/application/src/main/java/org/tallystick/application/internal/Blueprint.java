@@ -117,9 +117,16 @@ final class Blueprint implements Application.Definition {
         return all.stream().filter(name -> !some.contains(name)).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What a member of staff does not oversee. May block. */
+    /** What a member of staff does not oversee. Oversight of one department and work in another do not add up. May block. */
     Department hiddenFrom(AccountId caller) {
-        return Department.foreignTo(departments, role -> kit.hasRole(caller, role));
+        return Department.foreignTo(departments, role -> oversightRoles.contains(role) && kit.hasRole(caller, role));
+    }
+
+    /** The same for orders, which those who sign them see too. */
+    Department ordersHiddenFrom(AccountId caller) {
+        return Department.foreignTo(
+                departments,
+                role -> (oversightRoles.contains(role) || orderRoles.contains(role)) && kit.hasRole(caller, role));
     }
 
     @Override

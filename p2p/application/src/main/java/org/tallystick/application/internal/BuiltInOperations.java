@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Access;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.HeadOf;
 import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.KitOperations;
 import org.tallystick.application.KitOperations.AboutKit;
@@ -21,6 +22,7 @@ import org.tallystick.application.KitOperations.SubmitApproval;
 import org.tallystick.application.KitOperations.SubmitOrder;
 import org.tallystick.application.KitOperations.SubmitRejection;
 import org.tallystick.application.KitOperations.VersionChange;
+import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Request;
@@ -28,6 +30,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -46,7 +49,7 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         // No write can be signed without this, so it has no limit that strangers could use up. It costs one query.
         blueprint.read(AboutKit.class, Access.of(caller -> true), this::about);
         blueprint.read(AccountNames.class, readers, (asked, request) -> names(asked));
-        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked, hiddenFrom(request)));
+        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked, ordersHiddenFrom(request)));
         blueprint.read(OrderStanding.class, readers, (asked, request) -> overseen(asked.order(), request));
         blueprint.read(ShowOrder.class, readers, (asked, request) -> {
             overseen(asked.order(), request);
@@ -87,21 +90,32 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         return blueprint.hiddenFrom(request.caller());
     }
 
+    private Department ordersHiddenFrom(Request request) {
+        return blueprint.ordersHiddenFrom(request.caller());
+    }
+
     /** An order of another department is refused as an unknown one is. */
     private Orders.Summary overseen(Hash order, Request request) {
         return kit.ordersOf(kit.responsible())
                 .summary(order)
-                .filter(summary ->
-                        !hiddenFrom(request).roles().contains(summary.office().role()))
+                .filter(summary -> !ordersHiddenFrom(request)
+                        .roles()
+                        .contains(summary.office().role()))
                 .orElseThrow(() -> Operation.refusal("NotFound"));
     }
 
+    /** The sign-in key can make up a person with any role, so a private dossier shows only on a confirmed device. */
     private VersionChange change(VersionChanges changes, ShowChange asked, Request request) {
-        VersionChange change = changes.of(
-                        new VersionId(new DossierId(kit.responsible(), asked.dossier()), asked.version()))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+        DossierId dossier = new DossierId(kit.responsible(), asked.dossier());
+        VersionChange change =
+                changes.of(new VersionId(dossier, asked.version())).orElseThrow(() -> Operation.refusal("NotFound"));
         Operation.require(
                 change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
+        Operation.require(
+                change.visibility() != Visibility.SHOWN
+                        || kit.query(new HeadOf(dossier)).orElseThrow().shelf().isListed()
+                        || kit.query(new IsConfirmed(kit.organisation(), request.caller())),
+                "NotConfirmed");
         return change;
     }
 

@@ -1,0 +1,121 @@
+package org.tallystick.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.application.OneOrganisationTest.assertRefused;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.KitOperations.EntryView;
+import org.tallystick.application.KitOperations.ListJournal;
+import org.tallystick.application.KitOperations.ShowChange;
+import org.tallystick.application.KitOperations.Visibility;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** The journal is no way round the rules of an application's own operations. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OversightTest {
+    private KitFixture fixture;
+
+    record Receipt(String text) {}
+
+    record Diagnosis(String text) {}
+
+    record FileReceipt() implements Operation.Write<Hash> {}
+
+    record FileDiagnosis() implements Operation.Write<Hash> {}
+
+    /** Officers oversee the receipts. Auditors work in the ward, which only doctors oversee. */
+    private static final class Clinic extends Application {
+        @Override
+        public String name() {
+            return "clinic";
+        }
+
+        @Override
+        protected void define(Definition clinic) {
+            clinic.oversight("officer", "doctor");
+            clinic.department(List.of("officer"), () -> {
+                clinic.keep(Kind.of(Receipt.class));
+                clinic.write(
+                        FileReceipt.class,
+                        Access.staff("officer"),
+                        (file, request) ->
+                                request.file(Edit.create(new Receipt("ink"))).id());
+            });
+            clinic.department(List.of("doctor", "auditor"), () -> {
+                clinic.keep(Kind.of(Diagnosis.class));
+                clinic.write(
+                        FileDiagnosis.class,
+                        Access.staff("auditor"),
+                        (file, request) ->
+                                request.file(Edit.create(new Diagnosis("flu"))).id());
+            });
+        }
+    }
+
+    @BeforeAll
+    void open(@TempDir Path directory) {
+        fixture = new KitFixture(directory, Clinic::new, "clinic");
+        fixture.open(mandate -> mandate);
+    }
+
+    @AfterAll
+    void close() {
+        fixture.close();
+    }
+
+    private GrantToGuest grant(String role, ApplicationClient to) {
+        Terms terms = new Terms(Optional.of(fixture.clock().instant().plus(Duration.ofDays(1))), Amount.ZERO);
+        return new GrantToGuest(new Holder(role, to.account(), "clinic"), terms);
+    }
+
+    private void asSignInKey(Call<?>... calls) {
+        fixture.ledger(0)
+                .account(fixture.key(0, "sign-in"))
+                .callAll(calls)
+                .join()
+                .resultOrThrow();
+    }
+
+    @Test
+    void workInOneDepartmentAndOversightOfAnotherDoNotAddUp() {
+        ApplicationClient both = fixture.staff(0, "anna", "officer");
+        asSignInKey(grant("auditor", both));
+        Hash diagnosis = both.call(new FileDiagnosis());
+        both.call(new FileReceipt());
+
+        assertRefused("NotAllowed", () -> both.call(new ShowChange(diagnosis, 1)));
+        assertThat(both.call(ListJournal.first(Optional.empty())).entries())
+                .extracting(EntryView::operation)
+                .contains("FileReceipt")
+                .doesNotContain("FileDiagnosis");
+    }
+
+    @Test
+    void aPersonWhomTheSignInKeyMakesUpReadsNoPrivateDossier() {
+        ApplicationClient officer = fixture.staff(0, "bram", "officer");
+        Hash receipt = officer.call(new FileReceipt());
+        ApplicationClient madeUp = fixture.stranger(0);
+        asSignInKey(
+                new ApprovalsContract.Enrol("clinic", madeUp.account(), KitFixture.person("ghost")),
+                grant("officer", madeUp));
+
+        assertRefused("NotConfirmed", () -> madeUp.call(new ShowChange(receipt, 1)));
+        assertThat(officer.call(new ShowChange(receipt, 1)).visibility()).isEqualTo(Visibility.SHOWN);
+    }
+}
