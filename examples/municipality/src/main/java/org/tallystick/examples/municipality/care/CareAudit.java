@@ -17,26 +17,31 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareBill.SaltedQuarters;
+import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
 import org.tallystick.examples.municipality.work.LineFault;
 import org.tallystick.model.Hash;
 
 /**
  * Says whether the lines of an open statement of care are what it claims. The insurer's node applies it by itself, and trusts only
  * the ledger: the contract has checked the signatures of mothers and midwives, and this checks that they cover these hours.
+ *
+ * @param beside bills that count as billed, though this node has no copy of them yet
  */
-record CareAudit(Kit kit, BilledCare billed) {
-    Optional<LineFault> faultOf(CareBill bill, WorkRow work) {
+record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
+    /** A fault that is not that of one case. */
+    static Optional<LineFault> faultOfWhole(CareBill bill, WorkRow work) {
         WorkEntry entry = work.entry();
-        if (!bill.supplier().equals(work.host())
-                || !bill.cases().equals(entry.cases())
-                || !bill.lines().stream().allMatch(CareAudit::isWellFormed)) {
+        if (!bill.supplier().equals(work.host()) || !bill.cases().equals(entry.cases())) {
             return Optional.of(LineFault.MALFORMED);
-        } else if (!bill.items().equals(entry.items())) {
-            return Optional.of(LineFault.OTHER_SUMS);
         }
+        return bill.items().equals(entry.items()) ? Optional.empty() : Optional.of(LineFault.OTHER_SUMS);
+    }
+
+    List<RefusedCase> refusedOf(CareBill bill, WorkRow work) {
         return bill.lines().stream()
-                .flatMap(line -> faultOf(line, bill, work).stream())
-                .findFirst();
+                .flatMap(line ->
+                        faultOf(line, bill, work).stream().map(fault -> new RefusedCase(line.careCase(), fault)))
+                .toList();
     }
 
     /** A line that bills nothing would only pad a statement up to its minimum. */
@@ -59,6 +64,9 @@ record CareAudit(Kit kit, BilledCare billed) {
     }
 
     private Optional<LineFault> faultOf(CareLine line, CareBill bill, WorkRow work) {
+        if (!isWellFormed(line)) {
+            return Optional.of(LineFault.MALFORMED);
+        }
         List<CaseBilling> standing = standing(new CareKey(bill.supplier(), line.careCase()));
         int place = standing.indexOf(
                 new CaseBilling(work.entry().id(), line.signed().commitment()));
@@ -70,6 +78,14 @@ record CareAudit(Kit kit, BilledCare billed) {
         List<CareLine> earlier = billed.linesOf(line.careCase(), standing.subList(0, place));
         if (line.before() != earlier.stream().mapToInt(CareLine::billed).sum()) {
             return Optional.of(LineFault.CARE_TWICE);
+        }
+        return faultOfHours(line, bill);
+    }
+
+    /** What can be checked before there is a statement. The care organisation's node asks it too. */
+    Optional<LineFault> faultOfHours(CareLine line, CareBill bill) {
+        if (!isWellFormed(line)) {
+            return Optional.of(LineFault.MALFORMED);
         } else if (!line.extras().stream().allMatch(extra -> isSigned(extra, line, bill.supplier()))) {
             return Optional.of(LineFault.CARE_WITHOUT_MIDWIFE);
         } else if (line.indicated() < Indication.MIN_QUARTERS
@@ -111,7 +127,9 @@ record CareAudit(Kit kit, BilledCare billed) {
                 billed.linesOf(key.id(), standing(key)).forEach(stands -> last.put(key, stands));
             }
         }
-        ofSameBirth(bill, line).forEach(own -> last.put(new CareKey(bill.supplier(), own.careCase()), own));
+        for (CareBill open : Stream.concat(beside.stream(), Stream.of(bill)).toList()) {
+            ofSameBirth(open, line).forEach(other -> last.put(new CareKey(open.supplier(), other.careCase()), other));
+        }
         return last.values();
     }
 

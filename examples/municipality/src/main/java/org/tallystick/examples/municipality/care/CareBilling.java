@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.StatementRejected;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.contracts.agreement.CareRecords.CaseStanding;
 import org.tallystick.contracts.agreement.CareRecords.FileConsents;
@@ -71,12 +73,21 @@ public final class CareBilling {
     /** A bill as the insurer's staff read it. */
     public record ReceivedBill(CareParty supplier, Instant at, List<ReceivedLine> lines) {}
 
-    /** A case on it, in quarters of an hour. */
-    public record ReceivedLine(String insured, YearMonth due, int indicated, int extra, int quarters, int before) {}
+    /**
+     * A case on it, in quarters of an hour.
+     *
+     * @param unsigned the part of the quarters that rests on silence, and so on the care organisation's word
+     */
+    public record ReceivedLine(
+            String insured, YearMonth due, int indicated, int extra, int quarters, int unsigned, int before) {}
 
-    private record ReadyCase(CareCase care, CareLine line, Optional<Hash> last) {}
+    private record ReadyCase(KeptCase kept, CareLine line, Optional<Hash> last) {
+        Signed<CareConsent> consent() {
+            return kept.now().keys().consent().orElseThrow();
+        }
+    }
 
-    private record DraftBill(WorkEntry entry, CareBill bill, List<Signed<CareConsent>> consents) {}
+    private record DraftBill(WorkEntry entry, CareBill bill, List<ReadyCase> cases) {}
 
     CareBilling(Kit kit, CareCases cases, CareParties parties, BilledCare billed) {
         this.kit = kit;
@@ -114,12 +125,39 @@ public final class CareBilling {
         DraftBill draft = draft(entry.agreement(), row, readyFor(row.client().name()))
                 .orElseThrow(() -> Operation.refusal("TooFewClosedCases"));
         Operation.require(draft.entry().equals(entry), "Overtaken");
-        request.file(
-                Edit.create(entry.dossier(), draft.bill())
-                        .sharedWith(row.client().name()),
-                new FileConsents(draft.consents()),
-                new PrepareWork(prepare.signed()));
+        try {
+            request.file(
+                    Edit.create(entry.dossier(), draft.bill())
+                            .sharedWith(row.client().name()),
+                    new FileConsents(
+                            draft.cases().stream().map(ReadyCase::consent).toList()),
+                    new PrepareWork(prepare.signed()));
+        } catch (RevertedException e) {
+            Operation.require(!isRejection(e) || endSpentConsents(draft.cases(), request) == 0, "CareConsentSpent");
+            throw e;
+        }
         return entry.id();
+    }
+
+    /** A mother can use up her consent's number elsewhere, and only the contract can tell. Returns how many have done so. */
+    private static int endSpentConsents(List<ReadyCase> chosen, Clerk clerk) {
+        int spent = 0;
+        for (ReadyCase each : chosen) {
+            try {
+                clerk.call(new FileConsents(List.of(each.consent())));
+            } catch (RevertedException e) {
+                if (!isRejection(e)) {
+                    throw e;
+                }
+                each.kept().save(each.kept().now().withoutConsent(), clerk);
+                spent++;
+            }
+        }
+        return spent;
+    }
+
+    private static boolean isRejection(RevertedException revert) {
+        return revert.code().equals(StatementRejected.class.getSimpleName());
     }
 
     private AgreementTerms termsOf(Hash id, AgreementRow row) {
@@ -129,6 +167,7 @@ public final class CareBilling {
     /** In the order of their random ids, which says nothing about their days. */
     private List<ReadyCase> readyFor(String insurer) {
         List<ReadyCase> ready = new ArrayList<>();
+        HeldCases held = new HeldCases(kit, billed);
         for (KeptCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
             CareCase care = kept.now();
             if (care.mother().insurer().equals(insurer) && care.keys().consent().isPresent()) {
@@ -138,8 +177,12 @@ public final class CareBilling {
                 Hash log = line.signed().commitment();
                 boolean isNewLog = standing.standing().stream()
                         .noneMatch(earlier -> earlier.log().equals(log));
-                if (!billing.isUnderWay() && line.billed() != 0 && isNewLog) {
-                    ready.add(new ReadyCase(care, line, standing.last()));
+                List<CareLine> others = ready.stream().map(ReadyCase::line).toList();
+                if (!billing.isUnderWay()
+                        && line.billed() != 0
+                        && isNewLog
+                        && held.faultOf(line, standing.last(), others).isEmpty()) {
+                    ready.add(new ReadyCase(kept, line, standing.last()));
                 }
             }
         }
@@ -164,7 +207,7 @@ public final class CareBilling {
             List<ReadyCase> same = ready.stream()
                     .filter(each -> each.last().equals(Optional.of(last)))
                     .toList();
-            boolean hasFailed = billed.standingOf(same.get(0).care()).standing().stream()
+            boolean hasFailed = billed.standingOf(same.get(0).kept().now()).standing().stream()
                     .noneMatch(billing -> billing.work().equals(last));
             if (hasFailed && same.size() == billed.work(last).entry().cases().size()) {
                 return same;
@@ -197,10 +240,7 @@ public final class CareBilling {
                 CareHashes.of("care lines " + bill.commitment().toHex()),
                 Optional.empty(),
                 bill.cases());
-        List<Signed<CareConsent>> consents = chosen.stream()
-                .map(each -> each.care().keys().consent().orElseThrow())
-                .toList();
-        return Optional.of(new DraftBill(entry, bill, consents));
+        return Optional.of(new DraftBill(entry, bill, chosen));
     }
 
     /** A statement takes the place of a disputed or outdated one of its cases, which then shows as corrected. */
@@ -244,6 +284,7 @@ public final class CareBilling {
                 line.indicated() - line.takenOff(),
                 line.extra(),
                 line.quarters(),
+                Math.max(0, line.quarters() - signed.quarters()),
                 line.before());
     }
 }

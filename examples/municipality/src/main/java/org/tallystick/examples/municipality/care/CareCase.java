@@ -14,7 +14,9 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.ExtraHours;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
@@ -134,6 +136,11 @@ public record CareCase(
         return new CareCase(ids, mother, team, next, indication, log, course).withTeam(team);
     }
 
+    /** It ends her phone, and so the terms within which she must answer. */
+    CareCase withLetter(AccountId code, PrintedLetter letter) {
+        return withKeys(keys.withLetter(code, letter)).withLog(log.withoutTerms());
+    }
+
     /** If her signature no longer fits, she must give her consent again. */
     CareCase withMother(Mother next) {
         CareCase changed = new CareCase(ids, next, team, keys, indication, log, course);
@@ -158,7 +165,14 @@ public record CareCase(
         Operation.require(!day.isAfter(today), "CareInFuture");
         Operation.require(
                 log.claims().stream().noneMatch(line -> Town.day(line.start()).equals(day)), "CareOnThatDay");
-        return withIndication(indication.withHospital(day, isInHospital, log.claimed()));
+        // Only accepted care lowers what is taken off: an open visit could be struck out afterwards.
+        Indication next = indication.withHospital(day, isInHospital, log.counted());
+        Operation.require(
+                next.allowed() >= log.claimed(),
+                "OpenVisits",
+                "count",
+                log.open().size());
+        return withIndication(next);
     }
 
     CareCase withExtra(ExtraHours extra) {

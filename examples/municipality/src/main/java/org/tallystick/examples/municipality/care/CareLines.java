@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.care;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.tallystick.application.Kit;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
 import org.tallystick.examples.municipality.work.LineFault;
 import org.tallystick.examples.municipality.work.LineKind;
 import org.tallystick.examples.municipality.work.Timesheet;
@@ -23,6 +25,11 @@ public final class CareLines implements LineKind {
 
     /** What has been read from suppliers, by the id of its statement. */
     private final Map<Hash, CareBill> received = new HashMap<>();
+
+    /** The lines of open statements that have no fault. One verdict can accept several, before any has been copied. */
+    private final Map<Hash, CareBill> sound = new HashMap<>();
+
+    private final Map<Hash, RefusedCases> refused = new HashMap<>();
 
     /** For one request, or one round of a task. */
     public CareLines(Organisation organisation) {
@@ -49,7 +56,34 @@ public final class CareLines implements LineKind {
         } else if (own.isEmpty()) {
             received.put(entry.id(), bill.get());
         }
-        return work.state().isOpen() ? new CareAudit(kit, billed).faultOf(bill.get(), work) : Optional.empty();
+        return work.state().isOpen()
+                ? CareAudit.faultOfWhole(bill.get(), work).or(() -> faultOfCases(bill.get(), work))
+                : Optional.empty();
+    }
+
+    private Optional<LineFault> faultOfCases(CareBill bill, WorkRow work) {
+        Hash id = work.entry().id();
+        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(sound.values())).refusedOf(bill, work);
+        if (cases.isEmpty()) {
+            sound.put(id, bill);
+        } else {
+            refused.put(id, new RefusedCases(cases));
+        }
+        return cases.stream().map(RefusedCase::fault).findFirst();
+    }
+
+    @Override
+    public List<Edit<?>> findingsOf(List<WorkRow> works) {
+        List<Edit<?>> findings = new ArrayList<>();
+        for (WorkRow work : works) {
+            RefusedCases cases = refused.get(work.entry().id());
+            Hash dossier = RefusedCases.idOf(work.entry().id());
+            if (cases != null
+                    && kit.dossiers().find(dossier, RefusedCases.class).isEmpty()) {
+                findings.add(Edit.create(dossier, cases).sharedWith(work.host()));
+            }
+        }
+        return findings;
     }
 
     @Override

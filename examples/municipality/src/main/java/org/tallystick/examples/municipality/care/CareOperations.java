@@ -14,6 +14,7 @@ import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.examples.municipality.work.LineFault;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -102,6 +103,7 @@ public final class CareOperations {
      * What only the office needs.
      *
      * @param moveTo the organisation to which the mother wants to move
+     * @param held why a closed case stays out of the next statement
      */
     public record OfficeFacts(
             CareParty insurer,
@@ -111,7 +113,8 @@ public final class CareOperations {
             boolean hasPhone,
             Optional<CareParty> moveTo,
             Optional<String> handover,
-            Billing billing) {}
+            Billing billing,
+            Optional<LineFault> held) {}
 
     /**
      * How far a case has been billed.
@@ -122,8 +125,8 @@ public final class CareOperations {
      */
     public record Billing(int rounds, int quarters, boolean isUnderWay) {}
 
-    /** Moves the caller's letter to a phone's key. Harmless to repeat. */
-    public record UseCareLetter(AccountId phone) implements Operation.Write<MotherView> {}
+    /** Moves the caller's letter to a phone's key. Harmless to repeat. It shows nothing: the ledger has the phone's account. */
+    public record UseCareLetter(AccountId phone) implements Operation.Write<Void> {}
 
     /** The case of the caller's phone. */
     public record MyCare() implements Operation.Read<MotherView> {}

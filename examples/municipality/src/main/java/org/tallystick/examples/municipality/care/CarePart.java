@@ -64,6 +64,7 @@ public final class CarePart {
         application.keep(CareCase.KIND);
         application.keep(Handover.KIND);
         application.keep(CareBill.KIND);
+        application.keep(RefusedCases.KIND);
         application.oversight(OFFICE);
         installStaff(application, new CareSteps(kit, cases, parties, billed, new Handovers(kit)), views);
         installMothers(application, new MotherDesk(kit, cases, parties), views);
@@ -114,8 +115,7 @@ public final class CarePart {
         application.keepRoomFor(known);
         Access mothers = known.or(Access.anyone(WRONG_KEYS_A_MINUTE)).eachAtMost(MOTHERS_CALLS_A_MINUTE);
         application.read(MyCare.class, mothers, (asked, request) -> views.forMother(desk.ofPhone(request)));
-        application.write(
-                UseCareLetter.class, mothers, (use, request) -> views.forMother(desk.useLetter(use, request)));
+        application.act(UseCareLetter.class, mothers, desk::useLetter);
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
         application.write(
                 WithdrawCareConsent.class, mothers, (wish, request) -> views.forMother(desk.withdraw(request)));

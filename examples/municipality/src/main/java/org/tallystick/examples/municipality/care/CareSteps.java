@@ -193,7 +193,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         } else if (step instanceof CorrectMother correct) {
             return withMother(id, care, correct.mother().cleaned(cases.today()));
         } else if (step instanceof PrintCareLetter print) {
-            return care.withKeys(care.keys().withLetter(print.code(), new PrintedLetter(actor.person(), kit.now())));
+            return care.withLetter(print.code(), new PrintedLetter(actor.person(), kit.now()));
         } else if (step instanceof RemindMother) {
             Operation.require(billed.standingOf(care).standing().isEmpty(), "NeedsMothersAnswer");
             return care.reminded(Secrets.random(), kit.now());

@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Staff;
+import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareCase.Departure;
+import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CareParty;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
@@ -20,6 +23,7 @@ import org.tallystick.examples.municipality.care.Indication.HospitalDay;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
 import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
+import org.tallystick.examples.municipality.work.LineFault;
 import org.tallystick.model.Hash;
 
 /** Shows cases to their readers. */
@@ -30,6 +34,7 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
 
     CaseView forOffice(KeptCase kept) {
         CareCase care = kept.now();
+        Billing billing = billed.of(care);
         OfficeFacts facts = new OfficeFacts(
                 parties.named(care.mother().insurer()),
                 care.mother().insured(),
@@ -38,8 +43,17 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 care.keys().phone().isPresent(),
                 moveTo(care),
                 care.course().departure().map(Departure::code),
-                billed.of(care));
+                billing,
+                heldFor(care, billing));
         return view(kept, Optional.of(facts));
+    }
+
+    private Optional<LineFault> heldFor(CareCase care, Billing billing) {
+        CareLine line = CareLine.of(care, billing.quarters());
+        return care.course().phase() != Phase.CLOSED || billing.isUnderWay() || line.billed() == 0
+                ? Optional.empty()
+                : new HeldCases(kit, billed)
+                        .faultOf(line, billed.standingOf(care).last(), List.of());
     }
 
     MotherView forMother(KeptCase kept) {

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.care;
 
+import java.time.YearMonth;
 import java.util.Optional;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
@@ -55,6 +56,10 @@ record Handovers(Kit kit) {
                         && consent.recipient().equals(kit.organisation())
                         && consent.log().equals(handover.summary().commitment())
                         && handover.summary().insured().equals(handover.mother().insured())
+                        && handover.summary().insurer().equals(handover.mother().insurer())
+                        && handover.summary()
+                                .due()
+                                .equals(YearMonth.from(handover.mother().due()))
                         && kit.isSigned(handover.consent(), FileConsents.class)
                         && isPossible(handover.indication()),
                 "BadHandover");

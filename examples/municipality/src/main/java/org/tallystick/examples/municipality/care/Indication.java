@@ -128,7 +128,10 @@ public record Indication(
                 "BadBirthDay");
         Operation.require(earlier.quarters() == 0 || born.equals(Optional.of(birth)), "BadBirthDay");
         int most = assessment.quarters() + next.checked().feeding().basic - assessment.feeding().basic;
-        Operation.require(next.quarters() <= Math.max(most, MIN_QUARTERS), "NeedsMidwife");
+        // At the minimum the bottle has taken nothing off, so changing back must add nothing.
+        boolean isAtMinimum = born.isPresent() && assessment.quarters() == MIN_QUARTERS;
+        Operation.require(
+                next.quarters() <= (isAtMinimum ? MIN_QUARTERS : Math.max(most, MIN_QUARTERS)), "NeedsMidwife");
         Indication changed = new Indication(next, Optional.of(birth), hospital, extras, earlier);
         hospital.forEach(stay -> changed.requireCareDay(stay.day()));
         return changed.withinMaximum();

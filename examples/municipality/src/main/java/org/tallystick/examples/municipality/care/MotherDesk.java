@@ -38,9 +38,9 @@ record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
                 .orElseThrow(() -> Operation.refusal(otherwise));
     }
 
-    KeptCase useLetter(UseCareLetter use, WriteRequest request) {
+    void useLetter(UseCareLetter use, WriteRequest request) {
         KeptCase kept = caseOf(request, keys -> keys.code().equals(request.caller()), "CareLetterUnknown");
-        return kept.save(kept.now().withKeys(kept.now().keys().onPhone(use.phone())), request);
+        kept.save(kept.now().withKeys(kept.now().keys().onPhone(use.phone())), request);
     }
 
     KeptCase sign(SignCareLog sign, WriteRequest request) {

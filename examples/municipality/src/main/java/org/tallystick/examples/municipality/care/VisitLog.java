@@ -153,11 +153,26 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
         return changeOpen(line -> line.id().equals(id), isAccepted ? Answer.ACCEPTED : Answer.REJECTED);
     }
 
-    /** Adds a reminder of the open lines that have none. */
+    /** Whether a line asks again for time that the mother has rejected, and for more than counts of its visit. */
+    private boolean repeatsRejected(VisitLine line) {
+        int counts = counting().stream()
+                .filter(other -> other.visit().equals(line.visit()))
+                .mapToInt(VisitLine::quarters)
+                .sum();
+        return line.quarters() > counts
+                && lines.stream()
+                        .filter(other -> other.answer() == Answer.REJECTED)
+                        .anyMatch(other -> other.visit().equals(line.visit()) || other.overlaps(line));
+    }
+
+    /** Adds a reminder of the open lines that have none. Silence does not overrule her no. */
     VisitLog reminded(Hash salt, Instant now) {
-        List<VisitLine> unnamed =
+        List<VisitLine> waiting =
                 open().stream().filter(line -> line.reminder().isEmpty()).toList();
-        Operation.require(!unnamed.isEmpty(), "NothingToRemind");
+        Operation.require(!waiting.isEmpty(), "NothingToRemind");
+        List<VisitLine> unnamed =
+                waiting.stream().filter(line -> !repeatsRejected(line)).toList();
+        Operation.require(!unnamed.isEmpty(), "RejectedBefore");
         Operation.require(reminders.size() < MAX_REMINDERS, "CareLogFull");
         Reminder reminder = new Reminder(
                 salt, unnamed.stream().mapToInt(VisitLine::quarters).sum(), now);

@@ -108,7 +108,8 @@ public record CareDesk(MadeUpOrganisation organisation) {
         Signer phone = organisation.region().key("phone for " + care.id().toHex());
         CareWeek week = new CareWeek(care.id(), care.onLedger(), mother, phone);
         UseCareLetter use = new UseCareLetter(organisation.client(phone).account());
-        sign(week, organisation.client(LetterKeys.signInKey(letter)).call(use), List.of());
+        organisation.client(LetterKeys.signInKey(letter)).call(use);
+        sign(week, organisation.client(phone).call(new MyCare()), List.of());
         return week;
     }
 

@@ -17,6 +17,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.work.WorkRows.StatedWork;
@@ -151,10 +152,11 @@ final class LineCollector {
                 && failedDeliveries.merge(delivery, failure(), Failures::then).isWithholding();
         byFault.forEach((fault, works) -> {
             List<Hash> these = works.stream().map(StatedWork::id).toList();
+            List<WorkRow> stated = works.stream().map(StatedWork::row).toList();
             if (fault.isEmpty()) {
-                lines.copyAndCall(works.stream().map(StatedWork::row).toList(), clerk, new AcknowledgeWork(these));
+                lines.copyAndCall(stated, clerk, new AcknowledgeWork(these));
             } else if (fault.get() != LineFault.UNREACHABLE) {
-                clerk.call(new RejectLines(these, fault.get() == LineFault.MISSING));
+                lines.explainAndCall(stated, clerk, new RejectLines(these, fault.get() == LineFault.MISSING));
             } else if (isWithheld) {
                 clerk.call(new RejectLines(these, true));
             }

@@ -26,6 +26,11 @@ public interface LineKind {
     /** The dossiers that the client's node must file to have its own copy of lines without a fault. None if it has them. */
     List<Edit<?>> copiesOf(List<WorkRow> works);
 
+    /** The dossiers by which the client's node tells the supplier what {@link #faultOf} has found. None by default. */
+    default List<Edit<?>> findingsOf(List<WorkRow> works) {
+        return List.of();
+    }
+
     /** What both parties' screens show. It asks the supplier's node for nothing that {@link #faultOf} has not read. */
     Optional<Timesheet> sheetOf(WorkRow work);
 }

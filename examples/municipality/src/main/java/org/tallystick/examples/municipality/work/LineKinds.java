@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
@@ -41,17 +42,31 @@ final class LineKinds {
 
     /** Files the client's copies that are still lacking, the last of them in one transaction with a call. */
     void copyAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
-        List<Edit<?>> copies = new ArrayList<>();
+        fileAndCall(LineKind::copiesOf, works, clerk, call);
+    }
+
+    /** The same for what tells the supplier about the faults. */
+    void explainAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
+        fileAndCall(LineKind::findingsOf, works, clerk, call);
+    }
+
+    private void fileAndCall(
+            BiFunction<LineKind, List<WorkRow>, List<Edit<?>>> dossiers,
+            List<WorkRow> works,
+            Clerk clerk,
+            Call<?> call) {
+        List<Edit<?>> edits = new ArrayList<>();
         for (LineKind kind : kinds) {
-            copies.addAll(kind.copiesOf(
+            edits.addAll(dossiers.apply(
+                    kind,
                     works.stream().filter(work -> kindOf(work).equals(kind)).toList()));
         }
-        if (copies.isEmpty()) {
+        if (edits.isEmpty()) {
             clerk.call(call);
             return;
         }
-        Edit<?> last = copies.remove(copies.size() - 1);
-        copies.forEach(copy -> clerk.file(copy));
+        Edit<?> last = edits.remove(edits.size() - 1);
+        edits.forEach(edit -> clerk.file(edit));
         clerk.file(last, call);
     }
 

@@ -80,6 +80,12 @@ class CareBillingTest {
         bench.region.advance(Duration.ofDays(7));
         bench.change(bench.office, care, new CloseCase());
         assertThat(bench.bill().amount()).isEqualTo(quarters(50 + 204));
+        assertThat(bench.insurer
+                        .call(bench.insurer.manager(), new ReceivedCare())
+                        .get(0)
+                        .lines())
+                .extracting(ReceivedLine::unsigned)
+                .containsExactlyInAnyOrder(0, 0, 12);
     }
 
     @Test

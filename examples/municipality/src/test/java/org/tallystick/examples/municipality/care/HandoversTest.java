@@ -15,6 +15,7 @@ import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
+import org.tallystick.examples.municipality.demo.CareDesk;
 
 class HandoversTest {
     private final BenchCare first = new BenchCare();
@@ -103,5 +104,16 @@ class HandoversTest {
         first.bill();
         WorkRow twice = second.work(second.submit());
         assertThat(twice.objection().orElseThrow().ground()).isEqualTo(DisputeGround.LINES_DIFFER);
+    }
+
+    @Test
+    void herSignatureDoesNotFitAHandoverForAnotherBirth() {
+        CareCase kept = first.kept(care);
+        String code = Handovers.newCode();
+        Mother later = CareDesk.mother(0, "insurer", BenchCare.BORN.plusMonths(6));
+        Handover forged =
+                new Handover(later, kept.indication(), first.consent(care, List.of(), "ooievaar"), kept.summary());
+        first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));
+        second.home.refuses("BadHandover", second.office, taking(second, code));
     }
 }

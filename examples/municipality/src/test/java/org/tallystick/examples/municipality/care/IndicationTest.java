@@ -61,7 +61,8 @@ class IndicationTest {
     void changingTheFeedingBackAndForthGainsNothing() {
         CareCase least = born(new Assessment(Feeding.BREAST, 96, 8))
                 .assessed(new Assessment(Feeding.BOTTLE, 96, 8), BORN, TODAY);
-        CareCase back = least.assessed(new Assessment(Feeding.BREAST, 112, 8), BORN, TODAY);
+        assertRefused("NeedsMidwife", () -> least.assessed(new Assessment(Feeding.BREAST, 97, 8), BORN, TODAY));
+        CareCase back = least.assessed(new Assessment(Feeding.BREAST, 96, 8), BORN, TODAY);
         assertRefused("NeedsMidwife", () -> back.assessed(new Assessment(Feeding.BOTTLE, 97, 8), BORN, TODAY));
     }
 

@@ -107,10 +107,8 @@ class MotherDeskTest {
         bench.home.refuses("CareLetterUnknown", care.letter(), new UseCareLetter(bench.newKey()));
         bench.change(bench.carer, care, BenchCare.visit(4, 4));
 
-        assertThat(bench.home
-                        .call(next.letter(), new UseCareLetter(next.phone()))
-                        .letters())
-                .hasSize(2);
+        bench.home.call(next.letter(), new UseCareLetter(next.phone()));
+        assertThat(bench.phoneOf(next).letters()).hasSize(2);
         assertThat(bench.answer(next, true).hours().accepted()).isEqualTo(12);
         assertThat(bench.kept(care).keys().consent().orElseThrow().signer()).isEqualTo(next.phone());
     }

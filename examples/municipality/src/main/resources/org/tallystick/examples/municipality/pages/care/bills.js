@@ -27,7 +27,8 @@ import { t } from './texts.js';
  * @property {{period: string, cases: string[], items: {hundredths: number}[]}} [entry]
  */
 
-/** @typedef {Record<'indicated' | 'extra' | 'quarters' | 'before', number> & {insured: string, due: string}} Line */
+/** @typedef {'indicated' | 'extra' | 'quarters' | 'unsigned' | 'before'} HoursField */
+/** @typedef {Record<HoursField, number> & {insured: string, due: string}} Line */
 /** @typedef {{supplier: CareParty, at: string, lines: Line[]}} ReceivedBill */
 
 const HUNDREDTHS_A_QUARTER = 25;
@@ -65,7 +66,7 @@ function proposalCard({ agreement, insurer, ready, minimum, entry }) {
 
 /** @param {ReceivedBill} bill */
 function receivedCard({ supplier, at, lines }) {
-  /** @type {(title: string, field: 'indicated' | 'extra' | 'quarters' | 'before') => import('../kit/kit.js').Column<Line>} */
+  /** @type {(title: string, field: HoursField) => import('../kit/kit.js').Column<Line>} */
   const hours = (title, field) => ({
     title,
     numeric: true,
@@ -84,6 +85,7 @@ function receivedCard({ supplier, at, lines }) {
         hours(t('new.indication'), 'indicated'),
         hours(t('hours.extra'), 'extra'),
         hours(t('hours.received'), 'quarters'),
+        hours(t('bill.unsigned'), 'unsigned'),
         hours(t('bill.before'), 'before'),
       ],
     }),

@@ -67,8 +67,17 @@ function motherCard(care) {
       [t('case.phone'), office.hasPhone ? t('case.hasPhone') : t('case.noPhone')],
       [t('case.billed'), office.billing.rounds > 0 ? formatHours(office.billing.quarters) : undefined],
     ),
+    office.held ? note('warn', heldText(office.held)) : null,
     isOver && buttons({ label: t('case.close'), run: () => takeStep(care, 'CloseCase', {}, t('case.closed')) }),
   );
+}
+
+/** @param {string} fault */
+function heldText(fault) {
+  if (fault === 'UNREACHABLE') {
+    return t('held.unreachable');
+  }
+  return fault === 'CARE_TWICE' ? t('held.twice') : t('held.other');
 }
 
 /** @param {OfficeCase} care */

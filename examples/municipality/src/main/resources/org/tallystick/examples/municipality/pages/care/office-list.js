@@ -29,6 +29,7 @@ export function standingBadge({ phase, hasConsent, hours, visits, indication, of
     [office.billing.isUnderWay, 'good', t('standing.atInsurer')],
     [isBilled, 'good', t('standing.billed')],
     [!hasConsent, 'bad', t('standing.noConsent')],
+    [office.held, 'bad', t('standing.held')],
     [phase !== 'OPEN', 'good', t('standing.closed')],
     [office.moveTo && !office.handover, 'warn', t('standing.moves')],
     [!indication.born, 'good', t('standing.expecting')],

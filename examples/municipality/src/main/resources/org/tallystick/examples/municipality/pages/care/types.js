@@ -40,6 +40,7 @@
  * @property {CareParty} [moveTo]
  * @property {string} [handover]
  * @property {{rounds: number, quarters: number, isUnderWay: boolean}} billing
+ * @property {string} [held] the fault for which it stays out of the next statement
  */
 
 /**

@@ -1,0 +1,70 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.examples.municipality.care.CareBill.CareLine;
+import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
+import org.tallystick.examples.municipality.work.LineFault;
+import org.tallystick.model.Hash;
+
+/**
+ * Says why a closed case stays out of the next statement. One wrong case makes a whole statement fail, so it must not come back with
+ * all others. For one request.
+ */
+final class HeldCases {
+    private final Kit kit;
+    private final BilledCare billed;
+    private final Map<Hash, RefusedCases> refusals = new HashMap<>();
+
+    HeldCases(Kit kit, BilledCare billed) {
+        this.kit = kit;
+        this.billed = billed;
+    }
+
+    /**
+     * What this node finds wrong with a line, or what the insurer's has found wrong with exactly the same.
+     *
+     * @param last the last statement that has named its case
+     * @param others the lines that would go with it
+     */
+    Optional<LineFault> faultOf(CareLine line, Optional<Hash> last, List<CareLine> others) {
+        List<CareLine> lines = Stream.concat(others.stream(), Stream.of(line)).toList();
+        return new CareAudit(kit, billed, List.of())
+                .faultOfHours(line, new CareBill(Hash.ZERO, kit.organisation(), lines))
+                .or(() -> last.filter(work -> wasDisputedWith(billed.work(work), line))
+                        .flatMap(work ->
+                                refusals.computeIfAbsent(work, this::refusedIn).faultOf(line.careCase())));
+    }
+
+    private boolean wasDisputedWith(WorkRow work, CareLine line) {
+        return work.objection()
+                        .filter(objection -> objection.ground() == DisputeGround.LINES_DIFFER)
+                        .isPresent()
+                && billed.ownCopy(work)
+                        .filter(bill -> bill.lines().contains(line))
+                        .isPresent();
+    }
+
+    /** While the insurer's answer cannot be read, all cases of that statement wait. */
+    private RefusedCases refusedIn(Hash id) {
+        WorkRow work = billed.work(id);
+        try {
+            return kit.dossiersOf(work.client().name())
+                    .find(RefusedCases.idOf(id), RefusedCases.class)
+                    .map(Version::value)
+                    .orElse(new RefusedCases(List.of()));
+        } catch (LedgerBusyException away) {
+            return new RefusedCases(work.entry().cases().stream()
+                    .map(careCase -> new RefusedCase(careCase, LineFault.UNREACHABLE))
+                    .toList());
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package org.tallystick.examples.municipality.care;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.examples.municipality.work.LineFault;
+import org.tallystick.model.Hash;
+
+/** For which cases the insurer's node has disputed a statement. It shares this with the care organisation, which then bills the others. */
+public record RefusedCases(List<RefusedCase> cases) {
+    static final Kind<RefusedCases> KIND = Kind.of(RefusedCases.class).shared();
+
+    /** A case by its id on the ledger. */
+    public record RefusedCase(Hash careCase, LineFault fault) {}
+
+    /** The dossier's id for a statement. */
+    static Hash idOf(Hash work) {
+        return CareHashes.of("care refusal " + work.toHex());
+    }
+
+    Optional<LineFault> faultOf(Hash careCase) {
+        return cases.stream()
+                .filter(refused -> refused.careCase().equals(careCase))
+                .map(RefusedCase::fault)
+                .findFirst();
+    }
+}
