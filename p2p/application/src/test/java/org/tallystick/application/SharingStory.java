@@ -13,8 +13,10 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.application.Club.Challenge;
 import org.tallystick.application.Club.EraseDossiers;
 import org.tallystick.application.Club.Remark;
+import org.tallystick.application.DossierContract.AsListed;
 import org.tallystick.application.DossierContract.AsShared;
 import org.tallystick.application.DossierContract.FileVersion;
+import org.tallystick.application.DossierContract.ListedSheet;
 import org.tallystick.application.DossierContract.SharedSheet;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers.Edit;
@@ -24,6 +26,7 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ValueJson;
@@ -66,6 +69,7 @@ record SharingStory(KitFixture fixture, List<Club> clubs) {
         assertThat(file).isEqualTo(Bytes.utf8("map"));
         assertTheThirdReadsNothing(sent);
         assertOnlyWhatIsSentArrives();
+        assertAListedDossierInItsPlaceIsAbsent();
         assertTheCopyOutlivesAnErasure(sent, preparer, approver);
         assertWithheldIsNotAbsent();
     }
@@ -100,6 +104,18 @@ record SharingStory(KitFixture fixture, List<Club> clubs) {
                 Edit.create(new Remark(fixture.account(SENDER, "any"), "")).sharedWith("rival");
         assertThatThrownBy(() -> at(SENDER, (kit, clerk) -> clerk.file(remark)))
                 .hasCauseInstanceOf(IllegalArgumentException.class);
+    }
+
+    /** The receiver may not open it, and the auditor finds nonsense in it. A sender must not make either fail. */
+    private void assertAListedDossierInItsPlaceIsAbsent() {
+        Hash id = Secrets.random();
+        Attachment<ListedSheet> sheet = Attachment.of(new ListedSheet("StaffName", "[1]", false, Blob.of(Bytes.EMPTY)))
+                .about(new AccountId(id))
+                .keptFor("club");
+        FileVersion filing = new FileVersion(new AsListed(sheet), 0, Hash.ZERO, Optional.empty(), Optional.empty());
+        at(SENDER, (kit, clerk) -> clerk.call(filing));
+        assertThat(foundAt(RECEIVER, id)).isEmpty();
+        assertThat(foundAt(THIRD, id)).isEmpty();
     }
 
     private void assertTheCopyOutlivesAnErasure(

@@ -48,6 +48,11 @@ final class Catalogue {
         }
     }
 
+    /** Whether a shelf can have a kind that is, or implements, a type. */
+    boolean canBeOn(Shelf shelf, Class<?> type) {
+        return kinds.values().stream().anyMatch(kind -> shelfOf(kind) == shelf && type.isAssignableFrom(kind.type()));
+    }
+
     static Shelf shelfOf(Kind<?> kind) {
         return kind.isShared() ? Shelf.SHARED : Shelf.of(kind.isListed(), kind.isGuarded());
     }

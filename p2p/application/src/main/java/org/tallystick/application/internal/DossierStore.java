@@ -69,8 +69,13 @@ record DossierStore(
         return reader.status(idOf(id), number).flatMap(status -> read(status, kind));
     }
 
+    /** Opens nothing on another shelf: a sender could else file what its receiver may not read where a shared dossier is expected. */
     @SuppressWarnings("unchecked")
     private <T> Optional<Version<T>> read(VersionStatus status, Class<T> kind) {
+        if (!catalogue.canBeOn(status.head().shelf(), kind)) {
+            return Optional.empty();
+        }
+
         return reader.read(status)
                 .filter(version -> kind.isInstance(version.value()))
                 .map(version -> (Version<T>) version);
