@@ -50,7 +50,7 @@ final class AgreementDutch {
             WrongDates = De looptijd is een dag tot 20 jaar; termijnen zijn 0 tot 366 dagen.
             WrongPrices = Geef tarieven of mijlpalen boven 0, een maximum dat ze dekt en indexering tot 25%.
             FractionOfCent = Een tarief is een heel aantal centen.
-            WrongVat = Belast werk heeft een btw-percentage boven 0; ander werk heeft 0.
+            WrongVat = Belast werk heeft een btw-percentage vanaf 1; ander werk heeft 0.
             NoMandates = Elke partij heeft een functie met mandaat nodig.
             NotAParty = De ondertekenaar is hierbij geen partij.
             NoAgreement = Zo'n overeenkomst geldt niet.

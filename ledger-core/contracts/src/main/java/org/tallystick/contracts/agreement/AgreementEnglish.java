@@ -49,7 +49,7 @@ final class AgreementEnglish {
             WrongDates = Terms run forward, for at most 20 years; days are 0 to 366.
             WrongPrices = Give rates or milestones above 0, a maximum that covers them, and indexing up to 25%.
             FractionOfCent = A rate is a whole number of cents.
-            WrongVat = Taxed work has a VAT percentage above 0; all other work has 0.
+            WrongVat = Taxed work has a VAT percentage from 1; all other work has 0.
             NoMandates = Each side needs a function with a mandate.
             NotAParty = The signer is no party to this.
             NoAgreement = No such agreement is in force.

@@ -97,9 +97,12 @@ final class TermsForm {
                 && (indexing.percent().signum() == 0 || terms.lastDay().getYear() - indexing.baseYear() <= MAX_YEARS);
     }
 
+    /** Rule BR-CO-17 of EN 16931 refuses the VAT of a rate that rounds to 0, such as 0.21. */
     private static boolean isPossible(Vat vat) {
-        boolean isTaxed = vat.percent().signum() > 0;
-        return isWithin(vat.percent(), MAX_VAT_PERCENT) && isTaxed == (vat.category() == VatCategory.S);
+        boolean fitsCategory = vat.category() == VatCategory.S
+                ? vat.percent().compareTo(Decimal.of(1)) >= 0
+                : vat.percent().signum() == 0;
+        return isWithin(vat.percent(), MAX_VAT_PERCENT) && fitsCategory;
     }
 
     /** Whether a number is from 0 to a limit, with at most two places. */

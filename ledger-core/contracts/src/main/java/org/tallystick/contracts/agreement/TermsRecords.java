@@ -136,7 +136,7 @@ public abstract class TermsRecords extends RecordContract {
         O
     }
 
-    /** The percentage has at most two places. It is above 0 for {@code S}, and 0 for all others. */
+    /** The percentage has at most two places. It is from 1 to 100 for {@code S}, and 0 for all others. */
     public record Vat(VatCategory category, Decimal percent) {
         /** The VAT on the total of an invoice, rounded half away from zero. */
         public Amount on(Amount net) {

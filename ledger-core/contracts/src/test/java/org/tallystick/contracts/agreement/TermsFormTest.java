@@ -106,6 +106,8 @@ class TermsFormTest {
         "S,21,true",
         "S,5.5,true",
         "S,0,false",
+        "S,0.21,false",
+        "S,1,true",
         "S,-21,false",
         "S,100.01,false",
         "S,21.001,false",

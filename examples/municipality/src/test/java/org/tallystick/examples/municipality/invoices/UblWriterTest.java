@@ -72,4 +72,26 @@ class UblWriterTest {
     void whatXmlCannotHoldBecomesASpace() {
         assertThat(IndentedXml.printable("\ta\0b\ud83dc😀\u0085é ")).isEqualTo("a b c😀 é");
     }
+
+    /** Why terms cannot have 0.21 %, which is an easy slip for 21 %. */
+    @Test
+    void theOfficialRulesTakeOnePerCentOfVatAndNotAFifthOfIt() {
+        assertThat(faults(taxedAt(100, 3_283))).isEmpty();
+        assertThat(faults(taxedAt(21, 689))).anyMatch(fault -> fault.contains("BR-CO-17"));
+    }
+
+    private static InvoiceDocument taxedAt(int basisPoints, long vat) {
+        InvoiceDocument usual = SampleInvoices.invoice();
+        return new InvoiceDocument(
+                usual.number(),
+                usual.credits(),
+                usual.dates(),
+                usual.seller(),
+                usual.buyer(),
+                usual.references(),
+                usual.lines(),
+                new InvoiceDocument.Tax(InvoiceDocument.Category.S, basisPoints, ""),
+                usual.net(),
+                vat);
+    }
 }
