@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Mandate;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Staff.StaffName;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
@@ -44,6 +46,7 @@ public final class BenchOrganisation {
         new TownApplication().options().forEach(option -> settings.put(option.key(), option.preset()));
         settings.putAll(options);
         this.service = new BenchService(kit, settings);
+        service.keep(Kind.of(StaffName.class).listed());
         this.organisation = new Organisation(kit, id, URI.create("http://127.0.0.1/app/"));
         TownApplication.installParts(organisation, EnumSet.of(TownSubject.AGREEMENTS, TownSubject.CARE), service);
     }

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords.Signoff;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
@@ -23,6 +25,8 @@ import org.tallystick.examples.municipality.work.WorkerWarnings.PlacedSheet;
 
 /** Adds to the statements of one period their lines, words and warnings, and what one caller can sign. For one request. */
 final class ShownWorks {
+    private static final Logger LOG = LoggerFactory.getLogger(ShownWorks.class);
+
     private final Organisation organisation;
     private final WorkRows rows;
     private final WorkSigner signer;
@@ -57,7 +61,15 @@ final class ShownWorks {
                 && trail.decider().isPresent()
                 && trail.acknowledged().isEmpty();
         boolean needsCheck = work.state().isOpen() || isDisputedUnread;
-        return needsCheck ? lines.faultOf(work) : Optional.empty();
+        try {
+            return needsCheck ? lines.faultOf(work) : Optional.empty();
+        } catch (RuntimeException e) { // one statement must not hide the others, which silence may be about to accept
+            LOG.warn(
+                    "cannot check the lines of {}: {}",
+                    work.supplier().name(),
+                    e.getClass().getName());
+            return Optional.of(LineFault.UNREACHABLE);
+        }
     }
 
     private ShownWork shown(StatedWork work, Optional<LineFault> fault) {
@@ -101,7 +113,11 @@ final class ShownWorks {
         Map<String, String> names = new TreeMap<>();
         WorkTrail trail = row.trail();
         if (!signer.party().isOutside()) {
-            Stream.of(Optional.of(trail.preparer()), trail.approver(), trail.decider())
+            // Another party can enrol a key under the pseudonym of a colleague.
+            List<Optional<Signoff>> own = signer.party().equals(row.supplier())
+                    ? List.of(Optional.of(trail.preparer()), trail.approver())
+                    : List.of(trail.decider());
+            own.stream()
                     .flatMap(Optional::stream)
                     .flatMap(signoff -> organisation.dossiers().find(signoff.person(), StaffName.class).stream())
                     .forEach(name -> names.put(name.id().toHex(), name.value().name()));

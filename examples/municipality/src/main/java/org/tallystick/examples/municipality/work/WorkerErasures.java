@@ -22,6 +22,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.Objection;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
@@ -63,17 +64,19 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
         List<StatedWork> theirs = ofSameWorker(chosen, all);
         requireSettled(theirs, all);
 
-        Set<Hash> commitments =
-                theirs.stream().map(work -> work.entry().lines()).collect(Collectors.toSet());
+        List<Hash> commitments = theirs.stream()
+                .filter(work -> !hasBorrowedLines(work.row()))
+                .map(work -> work.entry().lines())
+                .toList();
         Map<Hash, Version<Timesheets>> dossiers = new LinkedHashMap<>();
-        theirs.forEach(work -> holding(work.entry().lines()).forEach(found -> dossiers.put(found.id(), found)));
+        commitments.forEach(lines -> holding(lines).forEach(found -> dossiers.put(found.id(), found)));
         List<Hash> ids = new ArrayList<>(dossiers.keySet());
         theirs.stream()
                 .flatMap(WorkerErasures::notesOf)
                 .filter(id -> organisation.dossiers().find(id, WorkNote.class).isPresent())
                 .forEach(ids::add);
         Operation.require(!ids.isEmpty(), "NothingToDo");
-        Timesheets.packed(others(dossiers, commitments)).forEach(rest -> request.file(Edit.create(rest)));
+        Timesheets.packed(others(dossiers, Set.copyOf(commitments))).forEach(rest -> request.file(Edit.create(rest)));
         return request.prepare(orderKind(), organisation.dossiers().erasure(ids));
     }
 
@@ -92,6 +95,20 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                 .filter(work -> ids.contains(work.id())
                         || work.entry().credits().filter(ids::contains).isPresent())
                 .toList();
+    }
+
+    /** A supplier's node can sign a statement with the commitment of lines that this node has from another supplier. */
+    private boolean hasBorrowedLines(WorkRow work) {
+        WorkEntry entry = work.entry();
+        return new LineKinds(organisation, rows)
+                .sheetOf(work)
+                .map(Timesheet::worker)
+                .filter(worker -> !worker.isEmpty()
+                        && (entry.isCredit()
+                                || !rows.basisOf(entry)
+                                        .subject(entry.period(), worker)
+                                        .equals(entry.subject())))
+                .isPresent();
     }
 
     /** The client must also have had its turn to copy the other lines in the same dossiers. */

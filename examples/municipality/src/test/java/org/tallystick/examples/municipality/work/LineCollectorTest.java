@@ -10,6 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.agreement.WorkRecords.DecideWork;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.PrepareWork;
@@ -18,6 +20,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.work.WorkOperations.EraseWorker;
 import org.tallystick.examples.municipality.work.WorkViews.WorkBatch;
 import org.tallystick.model.Hash;
 
@@ -138,5 +141,46 @@ class LineCollectorTest {
         work.region.settle();
         assertThat(work.states(works)).containsExactly(WorkState.BILLED);
         assertThat(work.row(works.get(0)).trail().decider()).isEmpty();
+    }
+
+    @Test
+    void linesThatCannotBeCheckedDoNotHideWhatSilenceIsAboutToAccept() {
+        List<Hash> noticed = work.approved("Anna;Adviser;;8");
+        work.region.settle();
+        WorkEntry entry =
+                work.draft("Bram;Adviser;;8").batches().get(0).entries().get(0);
+        Timesheets broken = new Timesheets(List.of(new Timesheet(Hash.ZERO, "\ud800", "", List.of())));
+        List<Hash> works =
+                forced(entry, Optional.of(Edit.create(entry.dossier(), broken).sharedWith("town")));
+
+        assertThat(work.shown(town, noticed.get(0)).decisions()).contains(WorkDecision.DISPUTE);
+        assertThat(work.shown(town, works.get(0)).decisions()).containsExactly(WorkDecision.DISPUTE);
+    }
+
+    @Test
+    void aStatementThatBorrowsTheLinesOfAnotherSupplierDoesNotGetThemErased() {
+        BenchWork other = new BenchWork(work.region, "city", terms -> terms);
+        Hash victim = other.billed("Bram;Adviser;;8").get(0);
+        WorkEntry own = work.draft("Anna;Adviser;;8").batches().get(0).entries().get(0);
+        forced(
+                new WorkEntry(
+                        own.agreement(),
+                        1,
+                        FEBRUARY,
+                        own.subject(),
+                        own.items(),
+                        other.row(victim).entry().lines(),
+                        own.dossier(),
+                        Optional.empty(),
+                        List.of()),
+                Optional.empty());
+        town.runTasks();
+        Hash anna = work.billed("Anna;Adviser;;8").get(0);
+
+        Draft erasure = town.call(town.budgetHolder(0), new EraseWorker(anna));
+
+        assertThat(town.notes(erasure))
+                .filteredOn(Note::isWarning)
+                .containsExactly(Note.warning("ErasesWorker", "worker", "Anna", "count", 1L));
     }
 }

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Staff.StaffName;
 import org.tallystick.contract.access.AccessContract.Halt;
 import org.tallystick.contract.access.AccessContract.Stop;
 import org.tallystick.contract.access.AccessContract.Veto;
@@ -83,5 +85,14 @@ class PeriodViewsTest {
         assertThat(work.states(works)).containsExactly(WorkState.NOTICED);
         assertThat(work.shown(town, works.get(0)).silenceAt().orElseThrow())
                 .isAfterOrEqualTo(before.plus(Duration.ofDays(15)));
+    }
+
+    @Test
+    void aSupplierCannotSignInTheNameOfTheClientsStaff() {
+        Hash borrowed = village.manager().hash();
+        town.clerk().file(Edit.create(borrowed, new StaffName("A colleague")));
+
+        assertThat(work.shown(town, work.approved("Anna;Adviser;;8").get(0)).names())
+                .isEmpty();
     }
 }
