@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.agreements;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
@@ -21,6 +22,8 @@ import org.tallystick.model.Hash;
  * use by several threads; methods block.
  */
 public final class Agreements {
+    static final int MAX_DECLINED = 50;
+
     private static final String VERSIONS_OF_PARTY = "select distinct agreement, version from ledger_agreement_versions"
             + " where (terms_client_name = ? or terms_supplier_name = ? or leaving_name = ?)";
 
@@ -82,9 +85,17 @@ public final class Agreements {
         return agreed;
     }
 
-    /** The agreements of which a party has signed a version or is asked to, also those that were declined or transferred. */
+    /**
+     * The agreements of which a party has signed a version or is asked to, also those that were transferred. Of the declined ones it
+     * has at most 50, since any member can propose and withdraw without end.
+     */
     public List<Hash> idsOf(Party party) {
-        return versionsOf(party, "").stream().map(TermsId::agreement).distinct().toList();
+        Stream<TermsId> declined =
+                versionsOf(party, " and state = 'DECLINED'").stream().limit(MAX_DECLINED);
+        return Stream.concat(versionsOf(party, " and state <> 'DECLINED'").stream(), declined)
+                .map(TermsId::agreement)
+                .distinct()
+                .toList();
     }
 
     /** The proposals that lack the signature of a party. */

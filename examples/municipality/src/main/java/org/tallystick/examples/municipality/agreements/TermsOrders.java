@@ -12,6 +12,7 @@ import org.tallystick.application.Orders.Summary;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.EndAgreement;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
 import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
 import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
@@ -19,6 +20,7 @@ import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.TermsVersion;
 import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.model.Hash;
 
 /** The kinds of order that bind a member to terms, what their approver is warned of, and those that wait. Methods block. */
@@ -93,6 +95,21 @@ final class TermsOrders {
     }
 
     private void warn(List<Note> notes, Hash agreement, AgreementTerms terms) {
+        PartyDirectory directory = new PartyDirectory(organisation);
+        for (Party party : List.of(terms.client(), terms.supplier())) {
+            if (!party.equals(organisation.party())) {
+                directory
+                        .namesakeOf(party)
+                        .ifPresent(other -> notes.add(Note.warning(
+                                "PartyHasNamesake",
+                                "name",
+                                directory.nameOf(party),
+                                "party",
+                                party.name(),
+                                "other",
+                                other.name())));
+            }
+        }
         yearWithoutBudget(terms).ifPresent(year -> notes.add(Note.warning("ClientWithoutBudget", "year", year)));
         organisation
                 .kit()

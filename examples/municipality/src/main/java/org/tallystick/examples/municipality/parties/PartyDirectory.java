@@ -11,6 +11,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 import org.tallystick.examples.municipality.suppliers.OutsideSuppliers;
 
 /**
@@ -40,11 +41,16 @@ public final class PartyDirectory {
 
     /** The version that was the newest at a moment, or else the first; otherwise as {@link #find(Party, int)}. */
     public Optional<Particulars> findAt(Party party, Instant moment) {
+        return find(party, versionAt(party, moment));
+    }
+
+    /** The number of that version. */
+    public int versionAt(Party party, Instant moment) {
         int version = versionOf(party);
         while (version > 1 && profile(party, version).orElseThrow().at().isAfter(moment)) {
             version--;
         }
-        return find(party, version);
+        return version;
     }
 
     /** As {@link #find(Party, int)}, but refuses the operation with {@code NoParticulars}. */
@@ -64,6 +70,22 @@ public final class PartyDirectory {
                 .query(new PartyOf(party))
                 .map(PartyRow::version)
                 .orElse(0);
+    }
+
+    /** The newest particulars of all members, this organisation among them. */
+    public List<Particulars> members() {
+        return parties().stream()
+                .filter(party -> !party.isOutside())
+                .flatMap(party -> find(party).stream())
+                .toList();
+    }
+
+    /** Another party of the directory whose name is nearly the same. Any party can give itself any name. */
+    public Optional<Party> namesakeOf(Party party) {
+        PlainName name = PlainName.of(nameOf(party));
+        return parties().stream()
+                .filter(other -> !other.equals(party) && name.resembles(PlainName.of(nameOf(other))))
+                .findFirst();
     }
 
     /** This organisation and those with which it can agree: members with particulars, and its outside suppliers unless suspended. */

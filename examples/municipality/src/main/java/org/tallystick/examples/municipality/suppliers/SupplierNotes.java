@@ -12,12 +12,13 @@ import org.tallystick.contracts.agreement.TermsRecords.AdmitSupplier;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierFile;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
 
 /** Words the orders on outside suppliers for the approver. Everything follows from the calls. */
-record SupplierNotes(OutsideSuppliers suppliers) {
+record SupplierNotes(OutsideSuppliers suppliers, PartyDirectory directory) {
     List<Note> of(Content order) {
         List<Note> notes = new ArrayList<>();
         List<Adoption<SupplierDossier>> adoptions = order.adoptions(SupplierDossier.class);
@@ -82,6 +83,7 @@ record SupplierNotes(OutsideSuppliers suppliers) {
             }
         }
         others(after.party()).forEach(other -> warnings.addAll(likenesses(next, other.particulars())));
+        directory.members().forEach(member -> warnings.addAll(likenesses(next, member)));
         return warnings;
     }
 

@@ -17,6 +17,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
 
@@ -31,7 +32,7 @@ final class SupplierOrders {
     SupplierOrders(Organisation organisation) {
         this.organisation = organisation;
         this.suppliers = new OutsideSuppliers(organisation);
-        SupplierNotes notes = new SupplierNotes(suppliers);
+        SupplierNotes notes = new SupplierNotes(suppliers, new PartyDirectory(organisation));
         admitting = Organisation.orderKind("admit-supplier").notes(notes::of);
         replacingKey =
                 Organisation.orderKind("replace-supplier-key").notes(notes::of).onEnded(this::tidy);

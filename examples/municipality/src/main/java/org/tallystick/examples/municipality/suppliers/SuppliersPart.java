@@ -8,6 +8,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ListSuppliers;
@@ -36,7 +37,7 @@ public final class SuppliersPart {
         OutsideSuppliers suppliers = new OutsideSuppliers(organisation);
         SupplierIntake intake = new SupplierIntake(organisation);
         SupplierOrders orders = new SupplierOrders(organisation);
-        SupplierNotes notes = new SupplierNotes(suppliers);
+        SupplierNotes notes = new SupplierNotes(suppliers, new PartyDirectory(organisation));
         Access admitted = organisation.suppliers().eachAtMost(WRITES_A_MINUTE);
         application.keep(SupplierDossier.KIND);
         orders.kinds().forEach(application::order);

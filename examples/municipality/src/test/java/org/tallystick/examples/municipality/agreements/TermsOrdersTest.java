@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.DeclineTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.demo.TermsDesk;
+import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
 import org.tallystick.examples.municipality.work.BenchWork;
 import org.tallystick.model.Amount;
@@ -67,5 +73,36 @@ class TermsOrdersTest {
         town.carryOut(BenchTerms.signing(theirs));
 
         assertThat(town.tryToApprove(own)).containsExactly("OutOfDate");
+    }
+
+    @Test
+    void theApproverIsWarnedOfAPartyThatHasTakenTheNameOfAnother() {
+        BenchOrganisation swindler = BenchTerms.member(region, "city");
+        swindler.carryOut(new ChangeParticulars(TermsDesk.particulars("Gemeente Village")));
+        OfferedTerms offer =
+                BenchTerms.between(town, swindler).rate("Adviser", 8_000).build();
+        swindler.carryOut(new ProposeAgreement(offer));
+
+        Draft signing = town.call(town.budgetHolder(0), BenchTerms.signing(offer));
+
+        assertThat(town.notes(signing))
+                .containsExactly(Note.warning(
+                        "PartyHasNamesake", "name", "Gemeente Village", "party", "city", "other", "village"));
+    }
+
+    @Test
+    void aMemberThatProposesAndWithdrawsWithoutEndDoesNotFillTheLists() {
+        Party proposer = village.organisation().party();
+        for (int i = 0; i < Agreements.MAX_DECLINED + 5; i++) {
+            AgreementTerms terms = BenchTerms.between(town, village)
+                    .rate("Adviser", 100 + i)
+                    .build()
+                    .terms();
+            village.order(ProposeTerms.first(proposer, terms));
+            village.clerk().call(new DeclineTerms(proposer, terms.hash(), 1, terms.hash()));
+        }
+
+        assertThat(new Agreements(town.organisation()).idsOf(town.organisation().party()))
+                .hasSize(1 + Agreements.MAX_DECLINED);
     }
 }

@@ -14,7 +14,9 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
@@ -203,5 +205,25 @@ class SuppliersTest {
         assertThat(gardener.view().awaited()).isEmpty();
         assertThat(isServed(gardener.key())).isTrue();
         assertThat(isServed(swindler.key())).isFalse();
+    }
+
+    @Test
+    void theApproverIsWarnedOfAStrangerWhoRegistersAsAMember() {
+        BenchTerms.member(region, "village");
+        Particulars real = TermsDesk.particulars("Gemeente village");
+        Particulars copied = new Particulars(
+                real.name(),
+                real.street(),
+                real.postcode(),
+                real.city(),
+                real.kind(),
+                real.number(),
+                real.vatNumber(),
+                OTHER_IBAN);
+        BenchSupplier swindler = BenchSupplier.registered(town, region.account("swindler"), copied);
+
+        Draft order = town.call(town.budgetHolder(0), swindler.admission(Optional.empty()));
+
+        assertThat(warningsOf(order)).containsExactly("suppliers.sameNumber", "suppliers.similarName");
     }
 }

@@ -14,7 +14,7 @@ export default {
   'reason.WrongRouting': 'A routing number has two letters and six digits, such as AB123456.',
   'reason.WrongDates': 'The last day lies after the first, and less than 20 years later.',
   'reason.WrongPrices': 'Give a rate or a milestone, and a maximum that covers all milestones.',
-  'reason.WrongVat': 'Taxed work has a VAT percentage above 0, and at most 100.',
+  'reason.WrongVat': 'Taxed work has a VAT percentage from 1 to 100, such as 21.',
   'reason.WrongParties': 'Your organisation must be a party, and an outside supplier works only for its host.',
   'reason.NoMandates': 'On each side a budget holder or a manager must be able to approve.',
   'reason.NoVatNumber': '{name} has published no VAT number, which this VAT category needs.',
@@ -31,6 +31,8 @@ export default {
   'orderKind.sign-terms': 'Sign terms',
   'orderKind.give-notice': 'Give notice',
   'note.ProposalGone': 'This proposal is no longer open, so the order can only fail. Reject it.',
+  'note.PartyHasNamesake':
+    'Two parties are called {name}, or nearly so: {party} and {other}. These terms are with {party}.',
   'note.ClientWithoutBudget':
     'The client has no budget for {year} yet. Until it has, no work of that year can be approved.',
   'note.OpenStatementsLapse':

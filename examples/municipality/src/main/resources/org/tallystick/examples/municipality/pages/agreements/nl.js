@@ -15,7 +15,7 @@ export default {
   'reason.WrongRouting': 'Een routenummer heeft twee letters en zes cijfers, zoals AB123456.',
   'reason.WrongDates': 'De laatste dag ligt na de eerste, en minder dan 20 jaar later.',
   'reason.WrongPrices': 'Geef een tarief of een mijlpaal, en een maximum dat alle mijlpalen dekt.',
-  'reason.WrongVat': 'Belast werk heeft een btw-percentage boven 0, en hoogstens 100.',
+  'reason.WrongVat': 'Belast werk heeft een btw-percentage van 1 tot en met 100, zoals 21.',
   'reason.WrongParties':
     'Uw organisatie moet partij zijn, en een externe leverancier werkt alleen voor wie hem toeliet.',
   'reason.NoMandates': 'Aan elke kant moet een budgethouder of een manager kunnen goedkeuren.',
@@ -33,6 +33,7 @@ export default {
   'orderKind.sign-terms': 'Voorwaarden tekenen',
   'orderKind.give-notice': 'Overeenkomst opzeggen',
   'note.ProposalGone': 'Dit voorstel staat niet meer open, dus de opdracht kan alleen mislukken. Wijs haar af.',
+  'note.PartyHasNamesake': 'Twee partijen heten (bijna) {name}: {party} en {other}. Deze afspraken zijn met {party}.',
   'note.ClientWithoutBudget':
     'De opdrachtgever heeft nog geen budget voor {year}. Tot die tijd kan geen werk van dat jaar worden ' +
     'goedgekeurd.',

@@ -103,7 +103,7 @@ export default {
     'The number changes from {before} to {after}. That is another business, which needs a transfer.',
   'note.suppliers.sameNumber': '{other} has the same number.',
   'note.suppliers.sameIban': '{other} has the same IBAN.',
-  'note.suppliers.similarName': 'Another supplier has nearly this name: {other}.',
+  'note.suppliers.similarName': 'Another party has nearly this name: {other}.',
   'reason.StaffIsNoSupplier': 'A member of staff cannot register as a supplier.',
   'reason.SupplierKnown': 'You are registered already. Load the page again.',
   'reason.SuppliersFull': 'Too many registrations are waiting. Call your client, and try again later.',

@@ -108,7 +108,7 @@ export default {
     'Het nummer verandert van {before} in {after}. Dat is een andere onderneming; daarvoor is een overdracht nodig.',
   'note.suppliers.sameNumber': '{other} heeft hetzelfde nummer.',
   'note.suppliers.sameIban': '{other} heeft hetzelfde IBAN.',
-  'note.suppliers.similarName': 'Een andere leverancier heeft bijna deze naam: {other}.',
+  'note.suppliers.similarName': 'Een andere partij heeft bijna deze naam: {other}.',
   'reason.StaffIsNoSupplier': 'Een medewerker kan zich niet als leverancier aanmelden.',
   'reason.SupplierKnown': 'U bent al aangemeld. Laad de pagina opnieuw.',
   'reason.SuppliersFull': 'Er wachten te veel aanmeldingen. Bel uw opdrachtgever en probeer het later opnieuw.',
