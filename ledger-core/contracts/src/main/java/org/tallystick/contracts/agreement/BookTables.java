@@ -61,7 +61,7 @@ record BookTables(
         }
     }
 
-    /** How many credit notes of an invoice its client has yet to deduct. */
+    /** How many credit notes of an invoice its client has yet to deduct or to get back in full. */
     long openCredits(StateReader state, InvoiceId invoice) {
         return shared.count(state, openCreditsKey(invoice));
     }
@@ -106,7 +106,7 @@ record BookTables(
     }
 
     private void countCredit(CallContext context, InvoiceDues row, int change) {
-        if (row.credits().isPresent() && row.isOpenFor(row.client())) {
+        if (row.isOwedCredit()) {
             shared.add(context, openCreditsKey(row.credits().get()), change);
         }
     }

@@ -107,6 +107,11 @@ public abstract class InvoiceRecords extends WorkRecords {
             return party.equals(client) == credits.isPresent() ? gross.units() : -gross.units();
         }
 
+        /** Whether it is a credit note that its client has neither deducted nor got back in full. Its invoice is not paid without it. */
+        public boolean isOwedCredit() {
+            return credits.isPresent() && settlement == 0 && !clientWord.paid().equals(gross);
+        }
+
         /** Whether a party can put it into a settlement: it is in none, and neither that party nor the creditor knows of a payment. */
         public boolean isOpenFor(Party party) {
             BookWord ofCreditor = credits.isPresent() ? clientWord : supplierWord;

@@ -218,4 +218,15 @@ class SettlementRulesTest extends BooksBench {
         pay(supplier, first, gross);
         assertReverts(new PaidAlready(), () -> client.order(new UndoPayment(client.party, first, undo.amount(), 2, 1)));
     }
+
+    @Test
+    void aCreditNoteThatIsRefundedInPartStillKeepsItsInvoiceFromBeingPaidInFull() throws ContractRevert {
+        InvoiceId invoice = invoice();
+        InvoiceId credit = creditNote(invoice, 9);
+        pay(client, credit, 1);
+        assertReverts(new CreditLeftOut(), () -> payPlainly(gross(invoice), invoice));
+
+        pay(client, credit, gross(credit) - 1);
+        payPlainly(gross(invoice), invoice);
+    }
 }

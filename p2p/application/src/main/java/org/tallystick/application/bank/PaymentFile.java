@@ -19,8 +19,10 @@ import org.tallystick.application.internal.files.StatusReportReader;
  * @param transfers 1 to 100,000, with distinct references
  */
 public record PaymentFile(String id, Instant created, LocalDate execution, Debtor debtor, List<Credit> transfers) {
+    /** The most cents of one transfer. */
+    public static final long MAX_CENTS = 99_999_999_999L;
+
     private static final int MAX_TRANSFERS = 100_000;
-    private static final long MAX_CENTS = 99_999_999_999L;
 
     /** The versions that banks take. */
     public enum PainVersion {

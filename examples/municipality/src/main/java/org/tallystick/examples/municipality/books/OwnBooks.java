@@ -96,10 +96,17 @@ record OwnBooks(Organisation organisation) {
                 .toList();
     }
 
-    /** The credit notes that their client has yet to deduct. */
+    /** The credit notes that their client has yet to deduct or to get back in full. */
     List<Due> unsettledCredits() {
-        String open = " and settlement = 0 and credits_number is not null and client_word_paid = 0";
+        String open = " and settlement = 0 and credits_number is not null and client_word_paid < gross";
         return dues(OF_EITHER_SIDE + open, party().name(), party().name());
+    }
+
+    /** Whether this organisation, by its own word, has got all of an invoice that it has sent. */
+    boolean hasReceived(InvoiceId invoice) {
+        return due(invoice)
+                .filter(due -> due.row().supplierWord().paid().equals(due.row().gross()))
+                .isPresent();
     }
 
     List<Due> numbered(int year, int number) {

@@ -18,6 +18,8 @@ public enum ReportOutcome {
     WRONG_DIRECTION,
     /** The money went to another account than the one that was approved. It is not noted. */
     WRONG_ACCOUNT,
+    /** A part came from another account than the debtor's. It is not noted, since that would keep the debtor from paying. */
+    PART_OF_STRANGER,
     /** Another payment has covered all of it. */
     ALREADY_PAID,
     /** The invoice is part of a netting, which alone is to be paid. */

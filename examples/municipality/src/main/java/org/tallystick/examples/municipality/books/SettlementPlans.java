@@ -21,10 +21,12 @@ import org.tallystick.model.Amount;
  *
  * @param unsettled the organisation's documents that are in no settlement, the oldest first
  * @param profileOf the version of a party's present particulars
+ * @param isReceived whether the organisation has got the money for an invoice of its own
  */
-record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> profileOf) {
+record SettlementPlans(
+        Party own, List<Due> unsettled, ToIntFunction<Party> profileOf, Predicate<InvoiceId> isReceived) {
     static SettlementPlans of(OwnBooks books) {
-        return new SettlementPlans(books.party(), books.unsettled(), books.directory()::versionOf);
+        return new SettlementPlans(books.party(), books.unsettled(), books.directory()::versionOf, books::hasReceived);
     }
 
     /** The same for the work up to a period, if one is given. */
@@ -32,7 +34,7 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
         List<Due> dues = unsettled.stream()
                 .filter(due -> last.isEmpty() || !due.row().period().isAfter(last.get()))
                 .toList();
-        return new SettlementPlans(own, dues, profileOf);
+        return new SettlementPlans(own, dues, profileOf, isReceived);
     }
 
     List<Party> counterparties() {
@@ -45,14 +47,14 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
                 .toList();
     }
 
-    /** Purchases, and own credit notes on invoices that are settled already. Empty if the other party owes on balance. */
+    /** Purchases, and own credit notes on invoices that have been paid. Empty if the other party owes on balance. */
     Optional<SettlementPlan> payment(Party payee) {
         List<Due> chosen = choose(
                 payee,
                 List.of(own),
                 group -> group.stream()
                         .allMatch(due -> due.row().client().equals(own)
-                                || due.row().credits().isPresent()));
+                                || due.row().credits().filter(isReceived).isPresent()));
         long balance = balanceOf(chosen);
         return chosen.isEmpty() || balance > 0 ? Optional.empty() : Optional.of(plan(own, payee, chosen, false));
     }
@@ -75,10 +77,7 @@ record SettlementPlans(Party own, List<Due> unsettled, ToIntFunction<Party> prof
             List<Due> open = group.stream()
                     .filter(due -> signers.stream().allMatch(due.row()::isOpenFor))
                     .toList();
-            boolean leavesCreditOut = group.stream()
-                    .anyMatch(due -> due.row().credits().isPresent()
-                            && due.row().isOpenFor(due.row().client())
-                            && !open.contains(due));
+            boolean leavesCreditOut = group.stream().anyMatch(due -> due.row().isOwedCredit() && !open.contains(due));
             if (!leavesCreditOut && fits.test(group) && chosen.size() + open.size() <= InvoiceRecords.MAX_SETTLED) {
                 chosen.addAll(open);
             }

@@ -128,7 +128,7 @@ record SettlementViews(OwnBooks books) {
                 && books.unsettledCredits().stream()
                         .noneMatch(due -> !listed.contains(due.id())
                                 && listed.contains(due.row().credits().orElseThrow())
-                                && due.row().isOpenFor(due.row().client()));
+                                && due.row().isOwedCredit());
     }
 
     private List<Due> duesOf(SettlementPlan plan) {

@@ -223,8 +223,15 @@ final class StatementIntake {
                 && !transfer.creditorAccount().isEmpty()
                 && !mayGet(payable, transfer.creditorAccount())) {
             return ReportOutcome.WRONG_ACCOUNT;
+        } else if (cents > 0 && cents < payments.open(payable) && isFromStranger(transfer, payable)) {
+            return ReportOutcome.PART_OF_STRANGER;
         }
         return payments.add(mark, payable, cents, transfer.day());
+    }
+
+    private boolean isFromStranger(BankTransfer transfer, Payable payable) {
+        String account = transfer.debtorAccount();
+        return !account.isEmpty() && !books.hasAccount(payable.due().otherThan(books.party()), account);
     }
 
     private boolean mayGet(Payable payable, String account) {

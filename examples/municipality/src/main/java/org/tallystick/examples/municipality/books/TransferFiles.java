@@ -53,7 +53,10 @@ record TransferFiles(OwnBooks books) {
                 .isPresent();
     }
 
-    /** Whether a file may have it: neither side knows of a payment, and the account that was approved is still the payee's. */
+    /**
+     * Whether a file may have it: neither side knows of a payment, and the account that was approved is still the payee's. A transfer
+     * that no bank takes stays out, so that its payee does not hold up the others.
+     */
     boolean mayBeSent(Settled settled) {
         Party payee = settled.plan().payee();
         PartyRow present = books.kit().query(new PartyOf(payee)).orElseThrow();
@@ -61,7 +64,8 @@ record TransferFiles(OwnBooks books) {
         return settled.row().paid().isZero()
                 && settled.row().received().isZero()
                 && present.suspended().isEmpty()
-                && !approved.isEmpty()
+                && Iban.check(approved).isEmpty()
+                && settled.plan().amount().units() <= PaymentFile.MAX_CENTS
                 && approved.equals(books.accountOf(payee, present.version()));
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.books;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
@@ -20,7 +22,9 @@ import org.tallystick.contracts.agreement.InvoiceRecords.UndoPayment;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
@@ -126,6 +130,9 @@ final class TransferOrders {
             if (!order.summary().state().hasEnded() && order.summary().done() == 0 && !views.isPossible(plan)) {
                 notes.add(Note.warning("books.overtaken"));
             }
+            if (!order.summary().state().hasEnded()) {
+                warnOfRefunds(plan, notes);
+            }
         }
         for (UndoPayment call : order.calls(UndoPayment.class)) {
             Optional<Payable> payable = books.due(call.invoice()).map(due -> Payable.of(books, due));
@@ -138,6 +145,29 @@ final class TransferOrders {
                     .ifPresent(found -> describeTransfer(found.plan(), call.profile(), notes));
         }
         return notes;
+    }
+
+    /** A client can propose a netting that has a credit note, and leaves out the invoice that it has never paid. */
+    private void warnOfRefunds(SettlementPlan plan, List<Note> notes) {
+        plan.invoices().stream()
+                .filter(id -> id.supplier().equals(books.party()))
+                .flatMap(id -> books.due(id).flatMap(due -> due.row().credits()).stream())
+                .filter(invoice -> !plan.invoices().contains(invoice) && !books.hasReceived(invoice))
+                .distinct()
+                .forEach(invoice -> notes.add(Note.warning("books.refundsUnpaid", "number", invoice.printed())));
+    }
+
+    /** The version of the payee's particulars on an invoice; before a first payment also that when its terms were proposed. */
+    private Stream<Integer> profilesOf(Party payee, InvoiceId id, InvoiceRow row, boolean isFirst) {
+        int onInvoice = id.supplier().equals(payee) ? row.supplierProfile() : row.clientProfile();
+
+        Instant proposed = books.kit()
+                .query(new TermsOf(row.agreement(), row.version()))
+                .orElseThrow()
+                .consents()
+                .get(0)
+                .at();
+        return Stream.of(onInvoice, isFirst ? books.directory().versionAt(payee, proposed) : onInvoice);
     }
 
     /** A changed account is how invoice fraud works, so the approver is told of any other one on these invoices or before them. */
@@ -159,10 +189,11 @@ final class TransferOrders {
                 plan.amount().units(),
                 "iban",
                 iban));
+        Optional<Integer> lastPaid = books.lastPaidProfile(plan.payee());
         Stream<Integer> onInvoices = plan.invoices().stream()
                 .flatMap(id -> books.kit().query(new InvoiceOf(id)).stream()
-                        .map(row -> id.supplier().equals(plan.payee()) ? row.supplierProfile() : row.clientProfile()));
-        Stream.concat(onInvoices, books.lastPaidProfile(plan.payee()).stream())
+                        .flatMap(row -> profilesOf(plan.payee(), id, row, lastPaid.isEmpty())));
+        Stream.concat(onInvoices, lastPaid.stream())
                 .distinct()
                 .map(version -> books.accountOf(plan.payee(), version))
                 .filter(earlier -> !earlier.equals(iban))

@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.parties;
 
 import java.util.Locale;
 import org.tallystick.application.Operation;
+import org.tallystick.application.bank.Iban;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.examples.municipality.TypedText;
 
@@ -23,6 +24,7 @@ public final class ParticularsInput {
         clean.fault().ifPresent(reason -> {
             throw Operation.refusal(reason.getClass().getSimpleName());
         });
+        Operation.require(Iban.check(clean.iban()).isEmpty(), "WrongIban"); // the contract knows no country's form
         return clean;
     }
 

@@ -149,4 +149,28 @@ class StatementIntakeTest extends BooksOnBench {
             assertThat(BankTransfer.in(statement)).as(name).isNotEmpty().allMatch(transfer -> transfer.cents() != 0);
         }
     }
+
+    @Test
+    void aCentOfTheSupplierDoesNotDoAwayWithItsCreditNote() {
+        credit(purchase(10), 9);
+        transfer(1, "2027-00002");
+        assertThat(uploadStatement()).containsExactly(PART_PAYMENT);
+        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+
+        transfer(9 * HOUR - 1, "2027-00002");
+        uploadStatement();
+        assertThat(sheet(town).parties().get(0).payment()).contains(-10 * HOUR);
+    }
+
+    @Test
+    void aStrangersCentDoesNotKeepAnInvoiceFromBeingPaid() {
+        InvoiceId sold = sale(10);
+        bank.transferToTown(NEW_IBAN, 1, "2027-00001", DAY);
+        assertThat(uploadStatement()).containsExactly(ReportOutcome.PART_OF_STRANGER);
+        neighbour.carryOut(payAll());
+
+        bank.transferToTown(NEW_IBAN, 10 * HOUR, referenceOf(town), DAY);
+        assertThat(uploadStatement()).endsWith(NOTED);
+        assertThat(paidBy(town, sold)).isEqualTo(10 * HOUR);
+    }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
@@ -24,10 +26,15 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Settlemen
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.MadeUpBank;
 import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 
 class TransferFilesTest extends BooksOnBench {
     private static final FetchTransferFile AGAIN = new FetchTransferFile(1, PainVersion.V09, true);
+
+    /** Its length and check digits are right, but a Dutch bank has four letters. */
+    private static final String DIGITS_AS_BANK = "NL5312340417164300";
 
     private MadeUpBank bank;
 
@@ -141,5 +148,28 @@ class TransferFilesTest extends BooksOnBench {
         upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
         assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
         assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
+    }
+
+    @Test
+    void anAccountThatNoBankTakesHoldsUpNoOtherPayee() {
+        BenchOrganisation third = secondSupplier();
+        Particulars old = TermsDesk.particulars("Gemeente duinoord");
+        Particulars next = new Particulars(
+                old.name(),
+                old.street(),
+                old.postcode(),
+                old.city(),
+                old.kind(),
+                old.number(),
+                old.vatNumber(),
+                DIGITS_AS_BANK);
+        third.order(new PublishParticulars(third.organisation().party(), 2, next));
+        town.carryOut(payAll());
+
+        bank.submit(fetch(town, 1));
+
+        assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
+        assertThat(stage(town)).isEqualTo(SettlementStage.HELD);
+        neighbour.refuses("WrongIban", neighbour.budgetHolder(0), new ChangeParticulars(next));
     }
 }

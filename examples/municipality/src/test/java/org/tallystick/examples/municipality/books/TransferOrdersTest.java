@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
@@ -31,6 +34,7 @@ import org.tallystick.examples.municipality.invoices.BenchDeal;
 import org.tallystick.examples.municipality.suppliers.BenchSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
+import org.tallystick.model.Amount;
 
 class TransferOrdersTest extends BooksOnBench {
     @BeforeEach
@@ -119,6 +123,9 @@ class TransferOrdersTest extends BooksOnBench {
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
         purchase(5);
         assertThat(sheet(town).parties().get(0).payment()).contains(-2 * HOUR);
+        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
+        upload(neighbour, theirs.statement(Style.USUAL));
         neighbour.carryOut(payAll());
         assertThat(sheet(neighbour).settlements().get(0).cents()).isEqualTo(-3 * HOUR);
         assertThat(sheet(town).parties().get(0).payment()).contains(-5 * HOUR);
@@ -176,5 +183,47 @@ class TransferOrdersTest extends BooksOnBench {
         assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
         assertThat(region.query(new BooksOf(painter.party())).last()).isZero();
         assertThat(new BookEntries(booksOf(town)).parcel(1).files()).containsKey("invoice.xml");
+    }
+
+    @Test
+    void aCreditNoteIsNotRefundedWhileItsInvoiceIsOnlyOrdered() {
+        InvoiceId bought = purchase(10);
+        town.carryOut(payAll());
+        credit(bought, 9);
+        neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
+
+        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
+        upload(neighbour, theirs.statement(Style.USUAL));
+        assertThat(sheet(neighbour).parties().get(0).payment()).contains(-9 * HOUR);
+    }
+
+    @Test
+    void theApproverIsWarnedOfANettingThatRefundsWhatWasNeverPaid() {
+        InvoiceId note = credit(purchase(10), 9);
+        Party own = town.organisation().party();
+        SettlementPlan refund =
+                new SettlementPlan(neighbour.organisation().party(), own, List.of(note), Amount.of(9 * HOUR), 1, true);
+        town.order(new SettleInvoices(own, 0, refund));
+
+        Draft signing = neighbour.call(neighbour.budgetHolder(0), new SignNetting(1));
+
+        assertThat(neighbour.notes(signing))
+                .filteredOn(Note::isWarning)
+                .map(Note::key)
+                .containsExactly("books.refundsUnpaid");
+    }
+
+    @Test
+    void theFirstPaymentWarnsOfAnAccountThatHasChangedSinceTheTermsWereSigned() {
+        changeAccount(neighbour);
+        purchase(10);
+
+        Draft payment = town.call(town.budgetHolder(0), payAll());
+
+        assertThat(town.notes(payment))
+                .filteredOn(Note::isWarning)
+                .map(Note::key)
+                .containsExactly("books.accountChanged");
     }
 }

@@ -56,7 +56,7 @@ export default {
   'next.OVERTAKEN': 'A payment, a credit note or new particulars came in between. Drop it, and propose again.',
   'next.DECLINED': 'Nothing. This proposal has no effect.',
   'next.TO_FETCH': 'Download the payment file, and give it to the bank. It has all transfers of this order.',
-  'next.HELD': 'The account has changed, the supplier was suspended, or a payment is known. Check, then order again.',
+  'next.HELD': 'The account is new or wrong, the supplier was suspended, or it is paid. Check, then order again.',
   'next.SENT': 'Read in the bank statement under Payments, or wait until the financial system reports the debit.',
   'next.AWAITED': '{name} is to pay. The bank statement or the financial system tells when the money is in.',
   'next.PAID': 'Nothing. It is settled in our books.',
@@ -101,6 +101,8 @@ export default {
   'outcome.WRONG_AMOUNT': 'The amount does not fit what is open. Nothing is noted.',
   'outcome.WRONG_DIRECTION': 'The money went the wrong way. Nothing is noted.',
   'outcome.WRONG_ACCOUNT': 'The money went to another account than the payee’s. Call the bank now.',
+  'outcome.PART_OF_STRANGER':
+    'A part came from an unknown account. If the debtor sent it, book it in the financial system.',
   'outcome.ALREADY_PAID': 'This was paid in full before, so it may be paid twice. Arrange a refund.',
   'outcome.NETTED': 'This invoice was netted, and must not be paid by itself. Arrange a refund.',
   'outcome.RETURNED': 'The transfer came back. Check the account, then take the payment back.',
@@ -178,6 +180,7 @@ export default {
   'note.books.covers': 'This settles {numbers}.',
   'note.books.overtaken': 'A payment, a credit note or new particulars came in between, so this step will fail.',
   'note.books.accountChanged': '{payee} used to have account {iban}. Check the change by telephone first.',
+  'note.books.refundsUnpaid': 'This gives back a credit note on invoice {number}, which you have not been paid for.',
   'note.books.undo':
     'This takes back {cents:money} noted for {reference}. If the money did arrive, it may be paid twice.',
   'dossier.Discrepancy': 'Payment to look into',

@@ -58,7 +58,7 @@ export default {
   'next.DECLINED': 'Niets. Dit voorstel heeft geen gevolgen.',
   'next.TO_FETCH':
     'Download het betaalbestand en bied het de bank aan. Het bevat alle overboekingen van deze opdracht.',
-  'next.HELD': 'De rekening is gewijzigd, de leverancier was geschorst of er is al betaald. Zoek het eerst uit.',
+  'next.HELD': 'De rekening is nieuw of fout, de leverancier was geschorst of er is al betaald. Zoek het uit.',
   'next.SENT': 'Lees het bankafschrift in bij Betalingen, of wacht tot het financiële systeem de afschrijving meldt.',
   'next.AWAITED': '{name} moet betalen. Het bankafschrift of het financiële systeem meldt wanneer het geld er is.',
   'next.PAID': 'Niets. In onze boeken is dit voldaan.',
@@ -103,6 +103,8 @@ export default {
   'outcome.WRONG_AMOUNT': 'Het bedrag past niet bij wat openstaat. Er is niets genoteerd.',
   'outcome.WRONG_DIRECTION': 'Het geld ging de verkeerde kant op. Er is niets genoteerd.',
   'outcome.WRONG_ACCOUNT': 'Het geld ging naar een andere rekening dan die van de ontvanger. Bel nu de bank.',
+  'outcome.PART_OF_STRANGER':
+    'Een deel kwam van een onbekende rekening. Is het van de debiteur, boek het dan in het financiële systeem.',
   'outcome.ALREADY_PAID': 'Dit was al voldaan en is dus misschien dubbel betaald. Regel een terugbetaling.',
   'outcome.NETTED': 'Deze factuur is verrekend en hoeft niet apart betaald. Regel een terugbetaling.',
   'outcome.RETURNED': 'De overboeking is teruggekomen. Controleer de rekening en herroep dan de betaling.',
@@ -181,6 +183,8 @@ export default {
   'note.books.covers': 'Dit voldoet {numbers}.',
   'note.books.overtaken': 'Er kwam een betaling, creditnota of wijziging tussen, dus deze stap zal mislukken.',
   'note.books.accountChanged': '{payee} had eerder rekening {iban}. Controleer de wijziging eerst per telefoon.',
+  'note.books.refundsUnpaid':
+    'Dit betaalt een creditnota terug op factuur {number}, die u nog niet betaald heeft gekregen.',
   'note.books.undo':
     'Dit herroept {cents:money} op {reference}. Is het geld toch aangekomen, dan dreigt dubbel betalen.',
   'dossier.Discrepancy': 'Uit te zoeken betaling',
