@@ -142,8 +142,17 @@ public final class SafeText {
         return copy;
     }
 
+    private static boolean isPrintableAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static String escape(String text, boolean keepLineFeeds) {
-        if (text.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+        if (isPrintableAscii(text)) {
             return text;
         }
         StringBuilder out = new StringBuilder(text.length() + 16);

@@ -33,6 +33,7 @@ import org.tallystick.spi.storage.StorageException;
 /** The attachments of a node: puts their parts together, and passes on what the application and the node ask. Thread-safe. */
 public final class AttachmentService implements LedgerAttachments {
 
+    private final SealedChannel channel;
     private final HolderParts parts;
     private final Executor callbacks;
     private final ChangeSignal finalBlocks;
@@ -49,7 +50,7 @@ public final class AttachmentService implements LedgerAttachments {
             NodeRuntime nodeRuntime,
             SignatureVerifier verifier) {
         HolderRuntime runtime = new HolderRuntime(nodeRuntime);
-        SealedChannel channel = new SealedChannel(link::send, runtime, link.chainId());
+        this.channel = new SealedChannel(link::send, runtime, link.chainId());
         this.parts = new HolderParts(
                 link,
                 runtime,
@@ -109,6 +110,11 @@ public final class AttachmentService implements LedgerAttachments {
     public void onFinalBlocks() {
         duties.onFinalBlocks();
         finalBlocks.signal();
+    }
+
+    /** A peer's connection has ended; on the transport's thread. */
+    public void disconnected(NodeId peer) {
+        channel.disconnected(peer);
     }
 
     /** A message of a peer, on the transport's thread. */

@@ -93,6 +93,15 @@ final class SealedChannel {
                 runtime.processors());
     }
 
+    /** Fails the requests that a peer has not answered. One that was killed never will, and an offer would wait for a minute. */
+    void disconnected(NodeId peer) {
+        open.forEach((sent, answer) -> {
+            if (sent.to().equals(peer)) {
+                answer.completeExceptionally(new IOException("the connection was lost"));
+            }
+        });
+    }
+
     private boolean isTooFarBehind(NodeId peer) {
         return open.size() > MAX_OPEN
                 && open.keySet().stream().filter(sent -> sent.to().equals(peer)).count() > MAX_OPEN_AT_PEER;

@@ -360,7 +360,8 @@ public final class NodeFactory {
                 evidence,
                 health,
                 compactor,
-                (from, payload) -> owner.attachments().ifPresent(service -> service.received(from, payload)),
+                owner.attachmentRequests()::received,
+                peer -> owner.attachments().ifPresent(service -> service.disconnected(peer)),
                 runtime::nanoTime);
     }
 

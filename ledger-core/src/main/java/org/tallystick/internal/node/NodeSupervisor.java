@@ -72,6 +72,7 @@ public final class NodeSupervisor {
     private final Object closing = new Object();
     private CompletableFuture<Void> told = CompletableFuture.completedFuture(null); // guarded by the known damage
     private volatile NodeParts node;
+    private final EarlyRequests attachmentRequests = new EarlyRequests();
     private volatile Optional<AttachmentService> attachments = Optional.empty();
     private volatile boolean closed; // written under this
     private volatile boolean away; // nothing is open here
@@ -167,6 +168,12 @@ public final class NodeSupervisor {
         attachments = Optional.of(opened);
         services.add(opened);
         opened.start(ledger);
+        attachmentRequests.open(opened::received);
+    }
+
+    /** Takes the peers' messages about attachments. */
+    EarlyRequests attachmentRequests() {
+        return attachmentRequests;
     }
 
     Optional<AttachmentService> attachments() {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final EvidencePool evidence;
     private final HealthMonitor health;
     private final BiConsumer<NodeId, byte[]> attachments;
+    private final Consumer<NodeId> onLost;
     private final ConsensusMessageReceiver messages;
     private final Map<NodeId, AtomicLong> waitingBytes = new ConcurrentHashMap<>();
     private final List<NodeId> early = new ArrayList<>(); // guarded by itself
@@ -71,8 +73,10 @@ final class PeerMessageRouter implements NetworkListener {
             HealthMonitor health,
             CompactSender compactor,
             BiConsumer<NodeId, byte[]> attachments,
+            Consumer<NodeId> onLost,
             LongSupplier nanoTime) {
         this.attachments = attachments;
+        this.onLost = onLost;
         this.lifecycle = lifecycle;
         this.tree = tree;
         this.mempool = mempool;
@@ -130,6 +134,7 @@ final class PeerMessageRouter implements NetworkListener {
         messages.disconnected(peer);
         syncer.disconnected(peer);
         fetcher.disconnected(peer);
+        onLost.accept(peer);
     }
 
     @Override

@@ -61,6 +61,18 @@ class SealedChannelTest {
         assertThat(answer).isCompletedWithValue(SECRET);
     }
 
+    @Test
+    void aRequestFailsAtOnceWhenItsPeerIsLost() {
+        CompletableFuture<Bytes> answer = ask();
+        asker.disconnected(STRANGER);
+        time.passMoment();
+        assertThat(answer).isNotDone();
+
+        asker.disconnected(HOLDER);
+        time.passMoment();
+        assertThat(SimulatedTime.failureOf(answer)).hasMessage("the connection was lost");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {9, 20, 80, 100})
     void anAnswerWithAChangedByteIsRejected(int position) {
