@@ -12,11 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
+import org.tallystick.examples.municipality.demo.story.AgreementFigures;
+import org.tallystick.examples.municipality.demo.story.AgreementYear;
+import org.tallystick.examples.municipality.demo.story.RegionPlan;
 import org.tallystick.examples.municipality.demo.story.SchoolYear;
 import org.tallystick.examples.municipality.demo.story.YearFigures;
 import picocli.CommandLine;
@@ -28,7 +34,7 @@ import picocli.CommandLine.Option;
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
         version = "Tallystick municipality 0.1.0-SNAPSHOT",
-        description = "Starts a made-up town with four nodes, and prints an address for each role.")
+        description = "Starts a made-up town and its region with five nodes, and prints an address for each role.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
     private static final long PAYMENTS_PER_FAMILY = 30;
@@ -41,13 +47,17 @@ public final class TownCommand implements Callable<Integer> {
 
     @Option(
             names = "--story",
-            description = "Lives a school year instead. The exit status is 0 if all its figures are sound.")
-    private boolean story;
+            arity = "0..1",
+            fallbackValue = "school",
+            paramLabel = "school|agreements",
+            description = "Lives a school year instead, or a year of agreements and care."
+                    + " The exit status is 0 if all its figures are sound.")
+    private Story story;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Where the story's figures go.")
     private Path json;
 
-    @Option(names = "--families", paramLabel = "N", description = "Of the story, 50 to 9,000; by default 2,000.")
+    @Option(names = "--families", paramLabel = "N", description = "Of the school year, 50 to 9,000; by default 2,000.")
     private int families = 2_000;
 
     @Option(
@@ -59,6 +69,11 @@ public final class TownCommand implements Callable<Integer> {
     /** The terminal's standard error; {@link System#err} becomes the log. */
     private final PrintStream terminal = System.err;
 
+    private enum Story {
+        SCHOOL,
+        AGREEMENTS
+    }
+
     private TownCommand() {}
 
     /** Exits with 1 after a failure, and with 2 for a wrong command line. */
@@ -66,6 +81,7 @@ public final class TownCommand implements Callable<Integer> {
         System.setProperty("http.maxConnections", "64");
         TownCommand command = new TownCommand();
         System.exit(new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((fault, line, parsed) -> command.fail(fault))
                 .execute(arguments));
     }
@@ -77,29 +93,39 @@ public final class TownCommand implements Callable<Integer> {
             return 0;
         }
         Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
-        if (families < 50 || families > 9_000 || (story ? SharedClock.existsIn(home) : json != null)) {
+        if (families < 50 || families > 9_000 || (story != null ? SharedClock.existsIn(home) : json != null)) {
             terminal.println(
                     "municipality.sh: a story needs 50 to 9,000 families and a new directory; --json needs --story");
             return 2;
         }
         logTo(home.resolve(LOG));
-        System.out.println("Starting four nodes. Their files and logs are in " + home);
-        if (!story) {
-            Townsfolk.beginInThePast(home);
+        System.out.println("Starting the nodes. Their files and logs are in " + home);
+        if (story == Story.AGREEMENTS) {
+            AgreementFigures figures = AgreementYear.live(home, RegionPlan.FULL, System.out::println);
+            return report(figures.toJson(), figures.faults());
+        } else if (story == Story.SCHOOL) {
+            return liveASchoolYear(home);
         }
-        try (MadeUpTown town = new MadeUpTown(home, /* processes= */ story)) {
-            return story ? tell(town) : serve(town);
+        Townsfolk.beginInThePast(home);
+        try (MadeUpTown town = new MadeUpTown(home, Cast.ALL_SUBJECTS, Set.of())) {
+            return serve(town);
         }
     }
 
-    private int tell(MadeUpTown town) throws IOException {
-        YearFigures figures = SchoolYear.live(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
-        System.out.println(figures.toJson());
-        if (json != null) {
-            Files.writeString(json, figures.toJson() + "\n");
+    private int liveASchoolYear(Path home) throws IOException {
+        try (MadeUpTown town = new MadeUpTown(home, /* processes= */ true)) {
+            YearFigures figures = SchoolYear.live(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
+            return report(figures.toJson(), figures.faults());
         }
-        figures.faults().forEach(name -> terminal.println("municipality.sh: " + name + " is not as it must be"));
-        return figures.faults().isEmpty() ? 0 : 1;
+    }
+
+    private int report(String figures, List<String> faults) throws IOException {
+        System.out.println(figures);
+        if (json != null) {
+            Files.writeString(json, figures + "\n");
+        }
+        faults.forEach(name -> terminal.println("municipality.sh: " + name + " is not as it must be"));
+        return faults.isEmpty() ? 0 : 1;
     }
 
     /** Appends, so that no start removes what an earlier one has written. */
@@ -134,10 +160,13 @@ public final class TownCommand implements Callable<Integer> {
 
     private int serve(MadeUpTown town) throws IOException, InterruptedException {
         Map<String, String> addresses;
+        List<Entrance> entrances;
         try (StartReport report = new StartReport()) {
             town.open(report);
             report.accept("Making up people, shops and schemes");
             addresses = new Townsfolk(town).welcome();
+            report.accept("Making up agreements, hours and care");
+            entrances = new Tradesfolk(town).welcome();
         }
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
@@ -145,6 +174,10 @@ public final class TownCommand implements Callable<Integer> {
         System.out.println("The parent's address is the next unused letter: it works in one browser.");
         System.out.println("What one officer prepares, another approves: sign out, and sign in as a colleague.");
         System.out.println("The ledger's page shares its sign-in with the auditor's.");
+        System.out.println("\nAgreements that bill themselves, and the care log:\n");
+        entrances.forEach(entrance ->
+                System.out.printf("  %-8s %s%n  %8s %s%n", entrance.role(), entrance.address(), "", entrance.hint()));
+        System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = typed.readLine(); line != null; line = typed.readLine()) {

@@ -43,7 +43,7 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** Gives a new town some weeks of history, so that each role has something to see and to do. It can be repeated after a kill. */
 final class Townsfolk {
-    private static final int WEEKS = 5;
+    static final int WEEKS = 5;
     private static final int FAMILIES = 12;
     private static final int SHOPS = 5;
 
@@ -93,7 +93,7 @@ final class Townsfolk {
     }
 
     private void liveIn() {
-        endOpenOrders();
+        endOpenOrders(town.officer(0));
         List<Scheme> schemes = Stream.of(MadeUpPeople.KINDPAKKET, MadeUpPeople.STADJERSPAS, MadeUpPeople.SCHOOL_COSTS)
                 .map(this::scheme)
                 .toList();
@@ -115,12 +115,12 @@ final class Townsfolk {
     }
 
     /** Those that a killed start has left. */
-    private void endOpenOrders() {
-        for (Summary order : town.officer(0).call(ListOrders.first(true)).orders()) {
+    static void endOpenOrders(ApplicationClient staff) {
+        for (Summary order : staff.call(ListOrders.first(true)).orders()) {
             if (order.state() == Standing.PREPARED) {
-                town.officer(0).reject(order.order());
+                staff.reject(order.order());
             } else {
-                town.officer(0).awaitEnd(order.order());
+                staff.awaitEnd(order.order());
             }
         }
     }

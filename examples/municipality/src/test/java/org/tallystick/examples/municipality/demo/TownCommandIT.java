@@ -79,7 +79,14 @@ class TownCommandIT {
     void soCanEveryStepAndATakeover() throws IOException {
         Path home = directory.resolve("town");
         Random random = new Random();
-        for (String step : List.of("four nodes", "Writing", "Starting their", "agree", "mandates", "Making up")) {
+        for (String step : List.of(
+                "Starting the nodes",
+                "Writing",
+                "Starting their",
+                "agree",
+                "mandates",
+                "Making up people",
+                "Making up agreements")) {
             for (int limit : List.of(200, 800, 2_500)) {
                 long delay = TimeUnit.MILLISECONDS.toNanos(random.nextInt(limit));
                 System.out.println("Killing " + delay + " ns after: " + step);
@@ -113,7 +120,16 @@ class TownCommandIT {
 
     private void awaitServing(ChildJvm town) throws IOException {
         awaitMoment(town, () -> hasPrinted("Ctrl-C"));
-        assertThat(String.join("\n", printed)).contains("Starting their nodes", "Officer", "Auditor", "Ledger");
+        assertThat(String.join("\n", printed))
+                .contains(
+                        "Starting their nodes",
+                        "Officer",
+                        "Auditor",
+                        "Ledger",
+                        "Client",
+                        "Gardener",
+                        "Mother",
+                        "Insurer");
         assertThat(errors()).isEmpty();
     }
 

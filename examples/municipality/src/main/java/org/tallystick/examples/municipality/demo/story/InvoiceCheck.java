@@ -77,6 +77,15 @@ public final class InvoiceCheck {
         return new Findings(errors, warnings, schemaErrors.isEmpty() ? InvoiceSums.faults(root) : List.of());
     }
 
+    /** The root of a file that is XML. */
+    static UblElement rootOf(byte[] file) {
+        try {
+            return new UblElement(parse(file));
+        } catch (SAXException | IOException e) {
+            throw new IllegalArgumentException("the file is no XML", e);
+        }
+    }
+
     private static List<RuleSet> declaredRules(String customization) {
         if (customization.contains(NLCIUS)) {
             return List.of(RuleSet.SI_UBL); // includes EN 16931

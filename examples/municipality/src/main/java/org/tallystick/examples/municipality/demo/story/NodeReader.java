@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.gateway.ReaderStatement;
 
-/** Reads an organisation's own node over HTTP, as its governor. */
+/** Reads an organisation's own node over HTTP, as a governor. */
 record NodeReader(MadeUpTown town, String organisation) {
     private static final Duration SIGN_IN = Duration.ofMinutes(5);
     private static final int TIMEOUT_MILLIS = 60_000;
@@ -35,7 +35,7 @@ record NodeReader(MadeUpTown town, String organisation) {
 
     private String getOnce(String path) throws IOException {
         URI gateway = town.uri(organisation);
-        PrivateKey key = town.governorKey(organisation);
+        PrivateKey key = town.governorKey(MadeUpTown.FOUNDATION);
         ReaderStatement reader = ReaderStatement.sign(
                 town.ledger().chainId(),
                 gateway,

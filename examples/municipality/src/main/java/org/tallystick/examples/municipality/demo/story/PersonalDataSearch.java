@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
-/** Looks for personal data in all that the four organisations keep. Not safe for use by several threads. */
+/** Looks for personal data in all that the organisations keep. Not safe for use by several threads. */
 final class PersonalDataSearch {
     private static final String DATABASE_ENDING = ".mv.db";
     private static final long MAX_MAPPED = 1L << 30;
@@ -89,11 +89,19 @@ final class PersonalDataSearch {
         }
         for (Path file : files) {
             String place = directory.relativize(file).toString();
-            note(place, countInFile(file));
+            note(place, place.endsWith(".properties") ? countInSettings(file) : countInFile(file));
             if (place.endsWith(DATABASE_ENDING)) {
                 note("SQL in " + place, countInDatabase(file));
             }
         }
+    }
+
+    /** The list of made-up staff stands for the identity provider, which knows their names. */
+    private long countInSettings(Path file) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> !line.startsWith("application.sign-in.made-up-persons="))
+                .mapToLong(texts::count)
+                .sum();
     }
 
     private long countInFile(Path file) throws IOException {

@@ -5,7 +5,7 @@ import { listMadeUpPersons, madeUpSignInLink } from '../kit/sign-in/made-up.js';
 import { t } from './texts.js';
 import { town } from './town.js';
 
-/** @type {Record<string, string>} the pages of each role of staff */
+/** The pages of each role of staff. */
 const PAGES = {
   officer: 'office',
   'budget-holder': 'contracts',
@@ -38,7 +38,7 @@ async function addColleagues(line, roleId) {
   persons ??= listMadeUpPersons().catch(() => []);
   const signedIn = await staffSignIn();
   for (const { name, groups } of await persons) {
-    const [role] = groups;
+    const role = /** @type {keyof typeof PAGES} */ (groups[0]);
     const href = madeUpSignInLink(name, nextAddress(PAGES[role], roleId));
     const isCurrent = name === signedIn?.name && 'true';
     line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));

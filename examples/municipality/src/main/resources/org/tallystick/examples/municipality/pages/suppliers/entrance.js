@@ -41,9 +41,15 @@ const CODE_KIND = 'V';
 /** @type {Supplier | null} */
 let supplier = null;
 
-/** @returns {Promise<void>} */
-export async function start() {
+/**
+ * @param {string} [code] of the address; a link never replaces the key of a supplier that this browser has
+ * @returns {Promise<void>}
+ */
+export async function start(code) {
   await connectWith(await ownKey(KEY_NAME));
+  if (code && !(await read('MySupplier'))) {
+    await connectWithCode(code);
+  }
 }
 
 /** @returns {Promise<Screen | undefined>} the screen of a visitor who is not admitted */

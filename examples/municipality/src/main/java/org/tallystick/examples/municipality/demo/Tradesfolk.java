@@ -1,0 +1,230 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.care.MotherKeys;
+import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
+import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.examples.municipality.suppliers.SupplierOperations;
+import org.tallystick.examples.municipality.work.WorkOperations.TypedLine;
+import org.tallystick.model.Hash;
+
+/**
+ * Gives a new region a few agreements with some history, so that each role has something to see and to do. It can be repeated after a
+ * kill.
+ */
+final class Tradesfolk {
+    /** Stands in the town's directory once this history is complete. */
+    private static final String TRADED = "traded";
+
+    private static final int MONTHS_BACK = 3;
+    private static final long BUDGET = 200_000_000;
+    private static final String RATE = "Uurtarief";
+    private static final String GARDENER = "Hovenier De Linde";
+
+    private final MadeUpTown region;
+    private final MadeUpOrganisation town;
+    private final MadeUpOrganisation neighbour;
+    private final MadeUpOrganisation carers;
+    private final MadeUpOrganisation insurer;
+    private final YearMonth first;
+
+    /** The region must be open, with {@link Cast#ALL_SUBJECTS}, and its clock must be in the present. */
+    Tradesfolk(MadeUpTown region) {
+        this.region = region;
+        this.town = region.organisation(MadeUpTown.TOWN);
+        this.neighbour = region.organisation(MadeUpTown.NEIGHBOUR);
+        this.carers = region.organisation(MadeUpTown.FOUNDATION);
+        this.insurer = region.organisation(Cast.INSURER);
+        LocalDate founded =
+                Town.day(Instant.ofEpochMilli(region.ledger().genesis().timestamp()));
+        this.first = YearMonth.from(founded.plusWeeks(Townsfolk.WEEKS)).minusMonths(MONTHS_BACK);
+    }
+
+    /** Where a role works, and what it can try there. */
+    record Entrance(String role, String address, String hint) {}
+
+    /** Makes what is missing of the history, and returns an address for each role. */
+    List<Entrance> welcome() throws IOException {
+        Path mark = region.directory().resolve(TRADED);
+        if (!Files.exists(mark)) {
+            trade();
+            Files.createFile(mark);
+        }
+        return List.of(
+                new Entrance(
+                        "Client",
+                        signedIn(town, Organisation.BUDGET_HOLDER, "contracts"),
+                        "a budget holder of Kerfstede: accept the hours that wait, or fill in a new agreement"),
+                new Entrance(
+                        "Supplier",
+                        signedIn(neighbour, Organisation.BUDGET_HOLDER, "contracts"),
+                        "a budget holder of Lindewaard: correct the disputed statement, or net what both owe"),
+                new Entrance(
+                        "Gardener",
+                        town.uri() + "/app/#/supplier?code="
+                                + code(SupplierOperations.CODE_KIND).text(),
+                        "an outside supplier of Kerfstede: state this month's hours"),
+                new Entrance(
+                        "Care",
+                        signedIn(carers, CarePart.OFFICE, "care"),
+                        "the care office: open a case, and print its letter"),
+                new Entrance(
+                        "Mother",
+                        carers.uri() + "/app/#/mother?code="
+                                + code(MotherKeys.LETTER_KIND).text(),
+                        "give consent, and answer the carer's visits; this letter works in one browser"),
+                new Entrance(
+                        "Carer", signedIn(carers, CarePart.CARER, "carer"), "log a visit, also without a connection"),
+                new Entrance("Midwife", signedIn(carers, CarePart.MIDWIFE, "midwife"), "give extra hours"),
+                new Entrance(
+                        "Insurer",
+                        signedIn(insurer, Organisation.BUDGET_HOLDER, "contracts"),
+                        "accept the bill for three care weeks"));
+    }
+
+    private static String signedIn(MadeUpOrganisation organisation, String role, String pages) {
+        return organisation.uri() + "/app/kit/sign-in.html#as=" + role + "&back=/" + pages;
+    }
+
+    private Hash secret(String use) {
+        return Secrets.of(region.key("trade"), region.ledger().chainId()).derive(use);
+    }
+
+    private PrintedCode code(char kind) {
+        return PrintedCode.of(kind, secret("code " + kind));
+    }
+
+    private void trade() {
+        Lanes.forEach(List.of(town, neighbour, carers, insurer), this::getReady);
+        region.catchUp();
+        Lanes.forEach(
+                List.<Runnable>of(this::borrowAdvisers, this::lendInspectors, this::hireAGardener, this::giveCare),
+                Runnable::run);
+        region.catchUp();
+    }
+
+    private void getReady(MadeUpOrganisation party) {
+        Townsfolk.endOpenOrders(party.budgetHolder(0));
+        // A visitor's first agreement may begin in the next year.
+        int lastYear = first.plusMonths(MONTHS_BACK + 1).getYear();
+        Lanes.together(2 + lastYear - first.getYear(), lane -> {
+            if (lane == 0) {
+                TermsDesk.publish(party);
+            } else {
+                TermsDesk.budget(party, first.getYear() + lane - 1, BUDGET);
+            }
+        });
+    }
+
+    private TermsBuilder terms(MadeUpOrganisation client, Party supplier, String title, long cents) {
+        return new TermsBuilder(
+                        TermsDesk.partyOf(client),
+                        supplier,
+                        first.atDay(1),
+                        first.plusMonths(11).atEndOfMonth())
+                .words(title, "")
+                .rate(RATE, cents)
+                .days(/* notice= */ 30, /* payment= */ 30, /* cutOff= */ 120);
+    }
+
+    /** The same offer at each start. */
+    private OfferedTerms offer(TermsBuilder terms) {
+        Wording words = terms.build().wording();
+        return terms.build(new Wording(
+                secret("salt of " + words.title()),
+                secret(words.title()),
+                words.title(),
+                words.description(),
+                words.rates(),
+                words.milestones(),
+                words.client(),
+                words.supplier(),
+                words.routing(),
+                words.exemption()));
+    }
+
+    private List<DeskStatement> state(ApplicationClient person, Hash agreement, int month, String... workers) {
+        List<TypedLine> rows = IntStream.range(0, workers.length)
+                .mapToObj(index -> WorkDesk.total(workers[index], RATE, 3_200 + 850L * ((month + 2 * index) % 5)))
+                .toList();
+        return WorkDesk.prepare(person, agreement, first.plusMonths(month), rows);
+    }
+
+    private List<DeskStatement> approved(
+            MadeUpOrganisation supplier, MadeUpOrganisation client, Hash agreement, int month, String... workers) {
+        List<DeskStatement> works = state(supplier.teamLead(), agreement, month, workers);
+        WorkDesk.approve(supplier.manager(), works);
+        client.catchUpWith(supplier);
+        return works;
+    }
+
+    /** Two months are billed. Of the third, one statement is disputed and two wait. */
+    private void borrowAdvisers() {
+        TermsBuilder terms = terms(town, TermsDesk.partyOf(neighbour), "Inleen van beleidsadviseurs", 8_750)
+                .maximum(15_000_000)
+                .indexing("2.5");
+        Hash id = TermsDesk.agree(offer(terms), town, neighbour);
+        for (int month = 0; month < MONTHS_BACK; month++) {
+            if (month < MONTHS_BACK - 1) {
+                WorkDesk.accept(
+                        town.manager(),
+                        approved(neighbour, town, id, month, "Anouk Feenstra", "Driss Lammers", "Roos Nijhuis"));
+            } else {
+                WorkDesk.dispute(
+                        town.manager(),
+                        approved(neighbour, town, id, month, "Roos Nijhuis"),
+                        DisputeGround.QUANTITY,
+                        "Roos was twee dagen ziek.");
+                approved(neighbour, town, id, month, "Anouk Feenstra", "Driss Lammers");
+            }
+        }
+    }
+
+    private void lendInspectors() {
+        Hash id = TermsDesk.agree(
+                offer(terms(neighbour, TermsDesk.partyOf(town), "Toezicht op de bouw", 7_125)
+                        .maximum(6_000_000)),
+                neighbour,
+                town);
+        for (int month = 0; month < MONTHS_BACK; month++) {
+            WorkDesk.accept(neighbour.manager(), approved(town, neighbour, id, month, "Floris Terpstra"));
+        }
+    }
+
+    private void hireAGardener() {
+        HostedSupplier gardener = SupplierDesk.admitted(
+                town, code(SupplierOperations.CODE_KIND).key(""), SupplierDesk.particulars(GARDENER));
+        OfferedTerms offer = offer(terms(town, gardener.party(), "Onderhoud van het stadspark", 4_900)
+                .maximum(2_500_000));
+        TermsDesk.propose(town, offer);
+        TermsDesk.signAsSupplier(gardener.client(), offer);
+        WorkDesk.accept(town.manager(), state(gardener.client(), offer.agreement(), MONTHS_BACK - 1, "Ivo Tuinstra"));
+    }
+
+    private void giveCare() {
+        TermsBuilder terms = terms(insurer, TermsDesk.partyOf(carers), "Kraamzorg", 6_208)
+                .maximum(50_000_000)
+                .care(MadeUpMothers.CLOSED)
+                .vat(VatCategory.E, 0, "Vrijgesteld: artikel 11, lid 1, onder g, Wet OB 1968");
+        Hash id = TermsDesk.agree(offer(terms), insurer, carers);
+        new MadeUpMothers(new CareDesk(carers)).settleIn(id, code(MotherKeys.LETTER_KIND));
+    }
+}

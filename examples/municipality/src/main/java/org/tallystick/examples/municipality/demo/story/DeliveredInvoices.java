@@ -1,0 +1,119 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.Bytes;
+
+/**
+ * Judges the invoices and credit notes that the financial systems have received, from their files alone. The official rules run on a
+ * thread of their own while the year goes on. For one thread.
+ */
+final class DeliveredInvoices implements AutoCloseable {
+    private static final String FILE = "invoice.xml";
+
+    private final ExecutorService checker = Executors.newSingleThreadExecutor();
+    private final Map<Bytes, CompletableFuture<List<String>>> faults = new HashMap<>();
+    private final MadeUpTown region;
+
+    /**
+     * What the story reads in a file. The amounts of a credit note are negative.
+     *
+     * @param series the supplier's name and the year
+     */
+    record ReadInvoice(String series, int number, String routing, YearMonth month, long net, long vat) {
+        static ReadInvoice of(Bytes file) {
+            UblElement root = InvoiceCheck.rootOf(file.toArray());
+            int sign = root.element().getLocalName().equals("CreditNote") ? -1 : 1;
+            String[] id = root.text("ID").split("-");
+            return new ReadInvoice(
+                    root.text("AccountingSupplierParty/Party/PartyLegalEntity/RegistrationName") + " " + id[0],
+                    Integer.parseInt(id[1]),
+                    root.text("BuyerReference"),
+                    YearMonth.from(LocalDate.parse(root.text("InvoicePeriod/EndDate"))),
+                    sign * cents(root.number("LegalMonetaryTotal/TaxExclusiveAmount")),
+                    sign * cents(root.number("TaxTotal/TaxAmount")));
+        }
+
+        private static long cents(BigDecimal euros) {
+            return euros.movePointRight(2).longValueExact();
+        }
+    }
+
+    DeliveredInvoices(MadeUpTown region) {
+        this.region = region;
+    }
+
+    private List<Bytes> filesAt(String organisation) {
+        return region.finance().of(organisation).bookings().stream()
+                .filter(booking -> booking.files().containsKey(FILE))
+                .map(booking -> Bytes.copyOf(booking.files().get(FILE)))
+                .toList();
+    }
+
+    /** Begins to check the files that are new. Both sides must get the same bytes, or else these count as two invoices. */
+    void checkNew() {
+        for (String organisation : region.cast().ids()) {
+            filesAt(organisation)
+                    .forEach(file -> faults.computeIfAbsent(
+                            file,
+                            absent ->
+                                    CompletableFuture.supplyAsync(() -> InvoiceCheck.faults(file.toArray()), checker)));
+        }
+    }
+
+    /** Each different file once. */
+    List<ReadInvoice> all() {
+        return faults.keySet().stream().map(ReadInvoice::of).toList();
+    }
+
+    /** Those that an organisation has received. */
+    List<ReadInvoice> at(String organisation) {
+        return filesAt(organisation).stream().map(ReadInvoice::of).toList();
+    }
+
+    /** What is wrong with each invalid file. Waits for all checks. */
+    List<List<String>> invalid() {
+        return faults.values().stream()
+                .map(CompletableFuture::join)
+                .filter(found -> !found.isEmpty())
+                .toList();
+    }
+
+    /** Entries that arrived again under their key, and invoices that one system has booked under two keys. */
+    int deliveredTwice() {
+        int underTwoKeys = region.cast().ids().stream()
+                .map(this::filesAt)
+                .mapToInt(files -> files.size() - Set.copyOf(files).size())
+                .sum();
+        return region.finance().receivedTwice() + underTwoKeys;
+    }
+
+    /** The numbers below the highest of their series that no invoice has, and those that two have. */
+    static int numberGaps(List<ReadInvoice> invoices) {
+        Map<String, List<Integer>> bySeries = invoices.stream()
+                .collect(Collectors.groupingBy(
+                        ReadInvoice::series, Collectors.mapping(ReadInvoice::number, Collectors.toList())));
+        int gaps = 0;
+        for (List<Integer> numbers : bySeries.values()) {
+            int different = Set.copyOf(numbers).size();
+            gaps += Collections.max(numbers) - different + numbers.size() - different;
+        }
+        return gaps;
+    }
+
+    @Override
+    public void close() {
+        checker.shutdownNow();
+    }
+}

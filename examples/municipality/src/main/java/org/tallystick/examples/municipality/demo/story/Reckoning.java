@@ -1,0 +1,203 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.BlockRef;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.Particulars;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.WorkTotals;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.care.Mother;
+import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
+import org.tallystick.examples.municipality.demo.SupplierDesk;
+import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInvoice;
+import org.tallystick.examples.municipality.demo.story.ShadowBooks.ShadowInvoice;
+
+/** The end of a year of agreements: the second books are compared with the ledger and with each financial system. */
+record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
+    /** After all payments nothing stands on these. */
+    private static final List<String> CLEARED =
+            List.of("DEBTORS", "CREDITORS", "SETTLEMENTS", "ACCRUED_INCOME", "ACCRUED_COSTS");
+
+    /** One invoice's amounts, so that two lists can be sorted and laid side by side. */
+    private record Amounts(long net, long vat) {
+        static final Amounts NONE = new Amounts(0, 0);
+        static final Comparator<Amounts> ORDER = Comparator.comparingLong(Amounts::net);
+    }
+
+    /** Notes all differences in the second books. */
+    void compareBooks(int firstYear) {
+        scene.deals().forEach(this::compareTotals);
+        for (String member : scene.region().cast().ids()) {
+            compareInvoices(scene.books(), member, delivered.at(member));
+            compareJournal(member, firstYear);
+        }
+    }
+
+    private void compareTotals(Deal deal) {
+        ShadowBooks books = scene.books();
+        WorkTotals totals = scene.region()
+                .ledger()
+                .query(new AgreementOf(deal.id()))
+                .join()
+                .orElseThrow()
+                .totals();
+        long net = books.sum(invoice -> invoice.routing().equals(deal.routing()), ShadowInvoice::net);
+        books.compareCents(
+                "billed under " + deal.routing(), net, totals.billed().units());
+        books.compareCents(
+                "accepted less credited under " + deal.routing(),
+                net,
+                totals.spent().units());
+        books.compareCents(
+                "reserved under " + deal.routing(), 0, totals.reserved().units());
+    }
+
+    /** Each invoice that a member's financial system has, against the one that it should have. */
+    static void compareInvoices(ShadowBooks books, String member, List<ReadInvoice> received) {
+        Map<String, List<Amounts>> expected = books.invoices().stream()
+                .filter(invoice -> invoice.centsFor(member) != 0)
+                .collect(Collectors.groupingBy(
+                        invoice -> invoice.routing() + " " + invoice.month(),
+                        Collectors.mapping(invoice -> new Amounts(invoice.net(), invoice.vat()), Collectors.toList())));
+        Map<String, List<Amounts>> found = received.stream()
+                .collect(Collectors.groupingBy(
+                        invoice -> invoice.routing() + " " + invoice.month(),
+                        Collectors.mapping(invoice -> new Amounts(invoice.net(), invoice.vat()), Collectors.toList())));
+        Stream.concat(expected.keySet().stream(), found.keySet().stream())
+                .distinct()
+                .sorted()
+                .forEach(period -> comparePeriod(
+                        books,
+                        period + " at " + member,
+                        expected.getOrDefault(period, List.of()),
+                        found.getOrDefault(period, List.of())));
+    }
+
+    private static void comparePeriod(ShadowBooks books, String what, List<Amounts> expected, List<Amounts> found) {
+        int count = Math.max(expected.size(), found.size());
+        List<Amounts> left = padded(expected, count);
+        List<Amounts> right = padded(found, count);
+        for (int i = 0; i < count; i++) {
+            books.compareCents(
+                    "an invoice of " + what, left.get(i).net(), right.get(i).net());
+            books.compareCents(
+                    "VAT on an invoice of " + what,
+                    left.get(i).vat(),
+                    right.get(i).vat());
+        }
+    }
+
+    private static List<Amounts> padded(List<Amounts> amounts, int count) {
+        return Stream.concat(amounts.stream(), Stream.generate(() -> Amounts.NONE))
+                .limit(count)
+                .sorted(Amounts.ORDER)
+                .toList();
+    }
+
+    /** Work counts in the year in which it was done, whenever it is billed. */
+    private void compareJournal(String member, int firstYear) {
+        ShadowBooks books = scene.books();
+        MadeUpBookkeeper journal = scene.region().finance().of(member);
+        Predicate<ShadowInvoice> sold = invoice -> invoice.supplier().name().equals(member);
+        Predicate<ShadowInvoice> bought = invoice -> invoice.client().equals(member);
+        for (int year : List.of(firstYear, firstYear + 1)) {
+            Predicate<ShadowInvoice> inYear = invoice -> invoice.month().getYear() == year;
+            String where = " of " + member + " in " + year;
+            long costs = books.sum(bought.and(inYear), ShadowInvoice::net);
+            books.compareCents(
+                    "revenue" + where,
+                    books.sum(sold.and(inYear), ShadowInvoice::net),
+                    -journal.balanceOf("REVENUE", year));
+            books.compareCents("costs" + where, costs, journal.balanceOf("COSTS", year));
+            YearBudget budget = scene.region()
+                    .ledger()
+                    .query(new YearBudgetOf(new Party(member), year))
+                    .join()
+                    .orElseThrow();
+            books.compareCents("the budget" + where, costs, budget.spent().units());
+        }
+        books.compareCents(
+                "VAT to pay of " + member, books.sum(sold, ShadowInvoice::vat), -journal.balanceOf("VAT_PAYABLE"));
+        books.compareCents(
+                "VAT to claim of " + member,
+                books.sum(bought, ShadowInvoice::vat),
+                journal.balanceOf("VAT_RECEIVABLE"));
+        books.compareCents(
+                "the bank of " + member,
+                books.sum(invoice -> true, invoice -> invoice.centsFor(member)),
+                journal.balanceOf("BANK"));
+        CLEARED.forEach(purpose -> books.compareCents(purpose + " of " + member, 0, journal.balanceOf(purpose)));
+    }
+
+    /** Counts on the ledger what has become of the statements. */
+    void countStatements(AgreementFigures figures, int leastStatements) {
+        List<WorkRow> rows = scene.statements().stream()
+                .map(scene::row)
+                .filter(row -> !row.entry().isCredit())
+                .toList();
+        List<WorkRow> disputed = rows.stream()
+                .filter(row ->
+                        row.objection().isPresent() && row.trail().decider().isPresent())
+                .toList();
+        long corrected = disputed.stream()
+                .filter(row -> row.state() == WorkState.CORRECTED)
+                .count();
+        long silent = rows.stream()
+                .filter(row ->
+                        row.state() == WorkState.BILLED && row.trail().decider().isEmpty())
+                .count();
+        figures.mustReach("statements", rows.size(), leastStatements);
+        figures.mustReach("disputed", disputed.size(), scene.plan().disputes());
+        figures.mustReach("corrected", corrected, scene.plan().disputes() / 2);
+        figures.mustReach("accepted_by_silence", silent, 1);
+        figures.mustReach(
+                "care_weeks",
+                rows.stream()
+                        .filter(row -> row.state() == WorkState.BILLED)
+                        .mapToInt(row -> row.entry().cases().size())
+                        .sum(),
+                (long) scene.plan().careWeeks() * scene.plan().months());
+    }
+
+    /** Whether each node has the same state after the last block. */
+    boolean rootsEqual() {
+        BlockRef head = scene.region().ledger().head();
+        return scene.region().cast().ids().stream()
+                .map(name -> new NodeReader(scene.region(), name).get("/v1/blocks/" + head.height()))
+                .allMatch(block -> block.contains(head.stateRoot().toHex()));
+    }
+
+    /** Closes the region. Returns how much was found in which place. */
+    Map<String, Long> searchPersonalData(List<Mother> mothers) throws IOException {
+        Particulars outsider = SupplierDesk.particulars(Deals.OUTSIDER);
+        List<String> personal =
+                new ArrayList<>(List.of(outsider.name(), outsider.street(), outsider.vatNumber(), outsider.iban()));
+        personal.addAll(BadInputs.NAMES);
+        scene.deals().forEach(deal -> personal.addAll(deal.workers));
+        mothers.forEach(mother -> personal.addAll(
+                List.of(mother.name(), mother.insured(), mother.address().street())));
+        scene.region()
+                .cast()
+                .members()
+                .forEach(member -> member.staff().forEach(person -> personal.add(person.name())));
+        long planted = new TextSearch(personal).count(personal.toString());
+        scene.books().compare("the search finds planted data", true, planted >= personal.size());
+
+        PersonalDataSearch search = new PersonalDataSearch(personal);
+        search.inLedger(scene.region());
+        scene.region().close();
+        search.inFiles(scene.region().directory());
+        return search.findings();
+    }
+}

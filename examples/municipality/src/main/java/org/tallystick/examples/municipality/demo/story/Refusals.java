@@ -1,0 +1,39 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
+/** Keeps for which reason each bad input was refused. Safe for use by several threads. */
+final class Refusals {
+    private final List<BadInput> inputs = new CopyOnWriteArrayList<>();
+
+    /**
+     * Something that must be refused.
+     *
+     * @param found the reason, or {@code accepted}
+     */
+    public record BadInput(String tried, String expected, String found) {
+        boolean isRight() {
+            return expected.equals(found);
+        }
+    }
+
+    void expect(String reason, String tried, Runnable attempt) {
+        try {
+            attempt.run();
+            note(reason, tried, "accepted");
+        } catch (OperationRejectedException refusal) {
+            note(reason, tried, refusal.getMessage());
+        }
+    }
+
+    /** For an answer that is no exception, such as the ground on which a node disputes. */
+    void note(String reason, String tried, String found) {
+        inputs.add(new BadInput(tried, reason, found));
+    }
+
+    List<BadInput> all() {
+        return List.copyOf(inputs);
+    }
+}
