@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.CareLines;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** The lines of statements of any kind, for one request or one round of a task. For one thread. */
 final class LineKinds {
@@ -61,13 +63,29 @@ final class LineKinds {
                     kind,
                     works.stream().filter(work -> kindOf(work).equals(kind)).toList()));
         }
-        if (edits.isEmpty()) {
+        fileAllAndCall(edits, clerk, call);
+    }
+
+    static void fileAllAndCall(List<Edit<?>> edits, Clerk clerk, Call<?> call) {
+        int last = edits.size() - 1;
+        edits.subList(0, Math.max(last, 0)).forEach(edit -> isFiled(edit, clerk));
+        if (edits.isEmpty() || !isFiled(edits.get(last), clerk, call)) {
             clerk.call(call);
-            return;
         }
-        Edit<?> last = edits.remove(edits.size() - 1);
-        edits.forEach(edit -> clerk.file(edit));
-        clerk.file(last, call);
+    }
+
+    /** False if the node's task or a colleague has filed it meanwhile. Its id follows from the lines, so that one serves as well. */
+    private static boolean isFiled(Edit<?> edit, Clerk clerk, Call<?>... with) {
+        try {
+            clerk.file(edit, with);
+            return true;
+        } catch (OperationRejectedException | RevertedException refusal) {
+            String reason = refusal instanceof RevertedException reverted ? reverted.code() : refusal.getMessage();
+            if (!"Overtaken".equals(reason)) {
+                throw refusal;
+            }
+            return false;
+        }
     }
 
     private LineKind kindOf(WorkRow work) {
