@@ -31,15 +31,15 @@ import org.tallystick.model.Hash;
 class OversightTest {
     private KitFixture fixture;
 
-    record Receipt(String text) {}
+    record ClinicExpense(String text) {}
 
     record Diagnosis(String text) {}
 
-    record FileReceipt() implements Operation.Write<Hash> {}
+    record FileExpense() implements Operation.Write<Hash> {}
 
     record FileDiagnosis() implements Operation.Write<Hash> {}
 
-    /** Officers oversee the receipts. Auditors work in the ward, which only doctors oversee. */
+    /** Officers oversee the expenses. Auditors work in the ward, which only doctors oversee. */
     private static final class Clinic extends Application {
         @Override
         public String name() {
@@ -50,12 +50,12 @@ class OversightTest {
         protected void define(Definition clinic) {
             clinic.oversight("officer", "doctor");
             clinic.department(List.of("officer"), () -> {
-                clinic.keep(Kind.of(Receipt.class));
+                clinic.keep(Kind.of(ClinicExpense.class));
                 clinic.write(
-                        FileReceipt.class,
+                        FileExpense.class,
                         Access.staff("officer"),
-                        (file, request) ->
-                                request.file(Edit.create(new Receipt("ink"))).id());
+                        (file, request) -> request.file(Edit.create(new ClinicExpense("ink")))
+                                .id());
             });
             clinic.department(List.of("doctor", "auditor"), () -> {
                 clinic.keep(Kind.of(Diagnosis.class));
@@ -97,25 +97,25 @@ class OversightTest {
         ApplicationClient both = fixture.staff(0, "anna", "officer");
         asSignInKey(grant("auditor", both));
         Hash diagnosis = both.call(new FileDiagnosis());
-        both.call(new FileReceipt());
+        both.call(new FileExpense());
 
         assertRefused("NotAllowed", () -> both.call(new ShowChange(diagnosis, 1)));
         assertThat(both.call(ListJournal.first(Optional.empty())).entries())
                 .extracting(EntryView::operation)
-                .contains("FileReceipt")
+                .contains("FileExpense")
                 .doesNotContain("FileDiagnosis");
     }
 
     @Test
     void aPersonWhomTheSignInKeyMakesUpReadsNoPrivateDossier() {
         ApplicationClient officer = fixture.staff(0, "bram", "officer");
-        Hash receipt = officer.call(new FileReceipt());
+        Hash expense = officer.call(new FileExpense());
         ApplicationClient madeUp = fixture.stranger(0);
         asSignInKey(
                 new ApprovalsContract.Enrol("clinic", madeUp.account(), KitFixture.person("ghost")),
                 grant("officer", madeUp));
 
-        assertRefused("NotConfirmed", () -> madeUp.call(new ShowChange(receipt, 1)));
-        assertThat(officer.call(new ShowChange(receipt, 1)).visibility()).isEqualTo(Visibility.SHOWN);
+        assertRefused("NotConfirmed", () -> madeUp.call(new ShowChange(expense, 1)));
+        assertThat(officer.call(new ShowChange(expense, 1)).visibility()).isEqualTo(Visibility.SHOWN);
     }
 }
