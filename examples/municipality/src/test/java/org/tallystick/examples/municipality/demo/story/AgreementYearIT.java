@@ -1,0 +1,25 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class AgreementYearIT {
+    /** Every event and bad input of the story, in three months and in one process. */
+    @Test
+    @Timeout(600)
+    void aSmallRegionBillsAWinterToTheCent(@TempDir Path directory) throws IOException {
+        AgreementFigures figures = AgreementYear.live(directory, RegionPlan.SMALL, System.out::println);
+
+        assertThat(figures.faults()).as(figures::toJson).isEmpty();
+        JsonNode written = JsonMapper.shared().readTree(figures.toJson());
+        assertThat(written.path("bad_inputs").size()).isEqualTo(18);
+        assertThat(written.path("outages_s").size()).isEqualTo(2);
+    }
+}
