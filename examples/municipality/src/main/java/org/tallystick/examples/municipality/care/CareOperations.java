@@ -53,7 +53,7 @@ public final class CareOperations {
     /** The office's cases with a name or number; without a search those that are open or not yet billed. */
     public record ListCareCases(@MaxBytes(100) String search) implements Operation.Read<List<CaseView>> {}
 
-    /** The open cases of the caller, as carer or midwife. */
+    /** The open cases of the caller, as carer or midwife, by name: a card must not move under a thumb. */
     public record MyCareCases() implements Operation.Read<List<CaseView>> {}
 
     /** One case. */

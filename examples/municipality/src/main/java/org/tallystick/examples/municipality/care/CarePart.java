@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.care;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Access;
@@ -107,6 +108,7 @@ public final class CarePart {
                                 request.staff().orElseThrow().person())
                         .stream()
                         .map(views::forTeam)
+                        .sorted(Comparator.comparing(CaseView::name).thenComparing(CaseView::due))
                         .toList());
     }
 

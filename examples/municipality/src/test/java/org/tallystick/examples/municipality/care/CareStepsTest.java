@@ -48,6 +48,22 @@ class CareStepsTest {
     }
 
     @Test
+    void aCarersFamiliesStayInTheOrderOfTheirNames() {
+        bench.begin(1);
+        bench.begin(2);
+        List<String> names = namesOfOwnCases();
+        assertThat(names).hasSize(3).isSorted();
+        bench.change(bench.carer, care, BenchCare.visit(3, 8));
+        assertThat(namesOfOwnCases()).isEqualTo(names);
+    }
+
+    private List<String> namesOfOwnCases() {
+        return bench.home.call(bench.carer, new MyCareCases()).stream()
+                .map(CareOperations.CaseView::name)
+                .toList();
+    }
+
+    @Test
     void eachRoleTakesOnlyItsOwnSteps() {
         for (CareStep step : List.of(new CloseCase(), new RemindMother(), new PrintCareLetter(bench.newKey()))) {
             bench.refuses("NotAllowed", bench.carer, care, step);
