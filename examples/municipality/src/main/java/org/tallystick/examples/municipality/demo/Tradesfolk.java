@@ -35,7 +35,7 @@ final class Tradesfolk {
     private static final String TRADED = "traded";
 
     private static final int MONTHS_BACK = 3;
-    private static final long BUDGET = 200_000_000;
+    private static final long BUDGET = 20_000_000;
     private static final String RATE = "Uurtarief";
     private static final String GARDENER = "Hovenier De Linde";
 
@@ -79,9 +79,9 @@ final class Tradesfolk {
                         "a budget holder of Lindewaard: correct the disputed statement, or net what both owe"),
                 new Entrance(
                         "Gardener",
-                        town.uri() + "/app/#/supplier?code="
-                                + code(SupplierOperations.CODE_KIND).text(),
-                        "an outside supplier of Kerfstede: state this month's hours"),
+                        town.uri() + "/app/#/supplier",
+                        "an outside supplier: type the code "
+                                + code(SupplierOperations.CODE_KIND).text() + ", and state this month's hours"),
                 new Entrance(
                         "Care",
                         signedIn(carers, CarePart.OFFICE, "care"),
@@ -90,7 +90,7 @@ final class Tradesfolk {
                         "Mother",
                         carers.uri() + "/app/#/mother?code="
                                 + code(MotherKeys.LETTER_KIND).text(),
-                        "give consent, and answer the carer's visits; this letter works in one browser"),
+                        "give consent, and answer a visit that you log as the carer; works in one browser"),
                 new Entrance(
                         "Carer", signedIn(carers, CarePart.CARER, "carer"), "log a visit, also without a connection"),
                 new Entrance("Midwife", signedIn(carers, CarePart.MIDWIFE, "midwife"), "give extra hours"),
