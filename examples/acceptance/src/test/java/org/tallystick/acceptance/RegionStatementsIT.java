@@ -112,8 +112,8 @@ class RegionStatementsIT extends TownBrowser {
         page.locator("label:has-text('Bram Jansen') input").check();
         page.locator("label:has-text('B. Jansen') input").check();
         read(page, "2 verklaringen zijn aangevinkt, samen € 2.414,00");
-        press(page, "Accepteer en teken");
-        read(page, "Geaccepteerd. De factuur");
+        press(page, "Aanvaard en teken");
+        read(page, "Aanvaard. De factuur");
     }
 
     private void checkProof(Page page, Hash agreement, Path file) {

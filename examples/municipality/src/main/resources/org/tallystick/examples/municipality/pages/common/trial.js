@@ -31,6 +31,7 @@ function nextAddress(pages, roleId) {
 }
 
 /**
+ * The officers have no part in agreements, so only their own pages name them.
  * @param {HTMLElement} line
  * @param {string} roleId
  */
@@ -39,6 +40,9 @@ async function addColleagues(line, roleId) {
   const signedIn = await staffSignIn();
   for (const { name, groups } of await persons) {
     const role = /** @type {keyof typeof PAGES} */ (groups[0]);
+    if (role === 'officer' && roleId !== PAGES.officer) {
+      continue;
+    }
     const href = madeUpSignInLink(name, nextAddress(PAGES[role], roleId));
     const isCurrent = name === signedIn?.name && 'true';
     line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));
@@ -47,8 +51,10 @@ async function addColleagues(line, roleId) {
 
 /** @param {string} roleId */
 function otherOrganisations(roleId) {
-  // Orders and their like belong to one organisation; only an agreement is the same at the other side.
-  const back = /^#\/contracts\/agreement\?/.test(location.hash) ? nextAddress('contracts', roleId) : '#/contracts';
+  // Orders and their like belong to one organisation; only an agreement and its periods are the same at both.
+  const back = /^#\/contracts\/(agreement|period)\?/.test(location.hash)
+    ? nextAddress('contracts', roleId)
+    : '#/contracts';
   return town.region
     .filter(({ gateway }) => gateway !== location.origin)
     .map(({ name, gateway }) => el('a', { href: madeUpSignInLink('budget-holder', back, `${gateway}/app/`) }, name));

@@ -52,6 +52,8 @@ export default {
   'period.add': 'Add statements',
 
   'work.nameless': 'Lines not available',
+  'work.seeCases': 'See the hours of each case',
+  'work.seeInvoices': 'Go to the invoices',
   'work.cases': 'Care, {count} cases',
   'work.creditOn': 'Credit on {name}',
   'work.invoice': 'Invoice {number}',

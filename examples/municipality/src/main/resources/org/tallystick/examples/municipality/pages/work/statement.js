@@ -53,6 +53,7 @@ export function statementPart(work, view, title) {
         ),
         creditedCents > 0 && ` · ${t('work.credited', { cents: creditedCents })}`,
       ),
+    nextLinks(work, view),
     attention(work, view),
     el(
       'div.more',
@@ -67,6 +68,19 @@ export function statementPart(work, view, title) {
       work.decisions.includes('WITHDRAW') && withdrawalPart([work]),
       state === 'BILLED' && !work.row.entry.credits && creditedCents < work.row.amount && creditPart(work, view),
     ),
+  ];
+}
+
+/**
+ * The lines of care, and the invoice that is still to be made, are on other screens.
+ * @param {Work} work
+ * @param {Period} view
+ */
+function nextLinks({ row: { state, entry, trail } }, { heading }) {
+  const hasCases = entry.cases.length > 0 && !heading.isSupplier && Boolean(trail.acknowledged);
+  return [
+    hasCases && el('p', link(pathInRole('care-bills'), t('work.seeCases'))),
+    state === 'ACCEPTED' && el('p', link(pathInRole('invoices'), t('work.seeInvoices'))),
   ];
 }
 
