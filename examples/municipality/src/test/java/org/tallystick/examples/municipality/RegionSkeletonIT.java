@@ -2,30 +2,34 @@ package org.tallystick.examples.municipality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.AboutKit;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
 
+/** Has a region of its own: no other test of this module needs the shared one, whose idle nodes would slow them. */
 class RegionSkeletonIT {
     @Test
-    void eachOrganisationHasItsOwnStaffAndSubjects() {
-        for (String id : SharedRegion.get().cast().ids()) {
-            assertThat(SharedRegion.get()
-                            .organisation(id)
-                            .teamLead()
-                            .call(new AboutKit())
-                            .organisation())
-                    .isEqualTo(id);
+    void eachOrganisationHasItsOwnStaffAndSubjects(@TempDir Path directory) throws IOException {
+        try (MadeUpTown region = new MadeUpTown(directory, Cast.SMALL_REGION, Set.of())) {
+            region.open(step -> {});
+
+            for (String id : region.cast().ids()) {
+                ApplicationClient teamLead = region.organisation(id).teamLead();
+                assertThat(teamLead.call(new AboutKit()).organisation()).isEqualTo(id);
+            }
+            ApplicationClient manager =
+                    region.organisation(MadeUpTown.FOUNDATION).manager();
+            assertThat(manager.call(new AboutTown()).subjects())
+                    .containsExactly(TownSubject.AGREEMENTS, TownSubject.CARE);
+            ApplicationClient visitor = region.organisation(Cast.INSURER).client(region.key("visitor"));
+            assertThat(visitor.call(new AboutTown()).subjects()).doesNotContain(TownSubject.BENEFITS);
         }
-        assertThat(SharedRegion.careOrganisation()
-                        .manager()
-                        .call(new AboutTown())
-                        .subjects())
-                .containsExactly(TownSubject.AGREEMENTS, TownSubject.CARE);
-        assertThat(SharedRegion.insurer()
-                        .client(SharedRegion.get().key("visitor"))
-                        .call(new AboutTown())
-                        .subjects())
-                .doesNotContain(TownSubject.BENEFITS);
     }
 }
