@@ -13,9 +13,9 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
-import org.tallystick.examples.municipality.work.LineFault;
-import org.tallystick.examples.municipality.work.LineKind;
-import org.tallystick.examples.municipality.work.Timesheet;
+import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.statements.LineKind;
+import org.tallystick.examples.municipality.statements.Timesheet;
 import org.tallystick.model.Hash;
 
 /** The lines of statements of care. The screens of statements show only their total. For one thread. */

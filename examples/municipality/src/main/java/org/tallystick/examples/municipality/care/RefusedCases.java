@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.care;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.examples.municipality.work.LineFault;
+import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
 /** For which cases the insurer's node has disputed a statement. It shares this with the care organisation, which then bills the others. */

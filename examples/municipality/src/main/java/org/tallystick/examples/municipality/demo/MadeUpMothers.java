@@ -15,8 +15,8 @@ import org.tallystick.examples.municipality.care.Indication.Feeding;
 import org.tallystick.examples.municipality.care.Mother;
 import org.tallystick.examples.municipality.demo.CareDesk.CareWeek;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
-import org.tallystick.examples.municipality.work.WorkOperations.ListWork;
-import org.tallystick.examples.municipality.work.WorkViews.WorkTask;
+import org.tallystick.examples.municipality.statements.WorkOperations.ListWork;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
 /** The cases of care that a visitor finds: some that are billed, one that runs, and one whose letter is unused. */

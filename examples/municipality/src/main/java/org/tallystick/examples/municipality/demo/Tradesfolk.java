@@ -22,8 +22,8 @@ import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.care.MotherKeys;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations;
-import org.tallystick.examples.municipality.work.WorkOperations.TypedLine;
 import org.tallystick.model.Hash;
 
 /**

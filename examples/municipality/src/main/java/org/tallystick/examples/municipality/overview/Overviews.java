@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.StartingStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
-import org.tallystick.examples.municipality.work.WaitingWork;
+import org.tallystick.examples.municipality.statements.WaitingWork;
 import org.tallystick.model.Hash;
 
 /** Puts the overview together. Its cost grows with agreements and open statements, and only in SQL with all statements. */

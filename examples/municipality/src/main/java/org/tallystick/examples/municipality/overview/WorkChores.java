@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreement;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
-import org.tallystick.examples.municipality.work.WorkViews.WorkTask;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
 /** Names the statements and credits that wait for a person, and the periods that lack one. For one request. */

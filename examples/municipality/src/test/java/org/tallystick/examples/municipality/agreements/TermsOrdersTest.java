@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
-import org.tallystick.examples.municipality.work.BenchWork;
+import org.tallystick.examples.municipality.statements.BenchWork;
 import org.tallystick.model.Amount;
 
 class TermsOrdersTest {

@@ -43,7 +43,7 @@ import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.demo.CareDesk;
-import org.tallystick.examples.municipality.work.WorkOperations.DecideStatements;
+import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;

@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.care.CareStep.EnterHospitalDay;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
-import org.tallystick.examples.municipality.work.LineFault;
+import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
 /** One party tries to override another, or to stall the billing of all. */

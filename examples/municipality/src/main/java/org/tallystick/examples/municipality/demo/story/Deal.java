@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.work.WorkBasis;
+import org.tallystick.examples.municipality.statements.WorkBasis;
 import org.tallystick.model.Hash;
 
 /**

@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
-import org.tallystick.examples.municipality.work.WorkOperations.TypedLine;
+import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 
 /**
  * The statements of one month under all agreements with workers. All suppliers take each step at the same time, and so do all

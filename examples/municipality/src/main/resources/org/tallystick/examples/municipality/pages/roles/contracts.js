@@ -10,7 +10,7 @@ import { staffList } from '../kit/sign-in/staff-screen.js';
 import { contracts as overview } from '../overview/screens.js';
 import { contracts as parties } from '../parties/screens.js';
 import { contracts as suppliers } from '../suppliers/screens.js';
-import { contracts as work } from '../work/screens.js';
+import { contracts as work } from '../statements/screens.js';
 import './order-texts.js';
 
 export * from '../kit/staff.js';

@@ -13,7 +13,7 @@ import '../audit/texts.js';
 import '../figures/texts.js';
 import '../parties/texts.js';
 import '../agreements/texts.js';
-import '../work/texts.js';
+import '../statements/texts.js';
 import '../invoices/texts.js';
 import '../books/texts.js';
 import '../overview/texts.js';

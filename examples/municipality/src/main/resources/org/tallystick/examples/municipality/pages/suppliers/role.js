@@ -3,7 +3,7 @@
 import { supplier as agreements } from '../agreements/screens.js';
 import { supplier as invoices } from '../invoices/screens.js';
 import { supplier as overview } from '../overview/screens.js';
-import { supplier as work } from '../work/screens.js';
+import { supplier as work } from '../statements/screens.js';
 import { drawOwnDetails, supplierNotices } from './own-details.js';
 import { t } from './texts.js';
 

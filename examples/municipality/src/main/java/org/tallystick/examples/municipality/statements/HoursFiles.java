@@ -1,0 +1,113 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.application.lists.ColumnMapping.ListField;
+import org.tallystick.application.lists.ListSheet.Line;
+import org.tallystick.contract.Blob;
+import org.tallystick.examples.municipality.ListFile;
+import org.tallystick.examples.municipality.ListFile.MappedLines;
+import org.tallystick.examples.municipality.statements.WorkOperations.HoursFile;
+import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
+
+/** Reads the export of a time registration as the rows of a form. */
+final class HoursFiles {
+    /** Fifty workers on each day of a quarter. */
+    static final int MAX_ROWS = 5_000;
+
+    private static final String WORKER = "worker";
+    private static final String NUMBER = "number";
+    private static final String RATE = "rate";
+    private static final String DAY = "day";
+    private static final String QUANTITY = "quantity";
+
+    private static final List<String> NAMES = List.of(
+            "achternaam",
+            "surname",
+            "last name",
+            "medewerker",
+            "naam medewerker",
+            "werknemer",
+            "naam",
+            "worker",
+            "employee",
+            "user",
+            "name");
+
+    private static final List<ListField> FIELDS = List.of(
+            new ListField(
+                    WORKER,
+                    true,
+                    List.of(
+                            new ColumnMapping.Piece(
+                                    false, "", List.of("voornaam", "first name", "voorletters", "initials")),
+                            new ColumnMapping.Piece(false, " ", List.of("tussenvoegsel", "voorvoegsel", "prefix")),
+                            new ColumnMapping.Piece(true, " ", NAMES))),
+            ListField.of(NUMBER, "personeelsnummer", "medewerkernummer", "persnr", "staff number", "employee number")
+                    .optional(),
+            ListField.of(RATE, "tarief", "tariefsoort", "functie", "rol", "werksoort", "rate", "role")
+                    .optional(),
+            ListField.of(DAY, "datum", "werkdatum", "date", "start date", "dag", "day")
+                    .optional(),
+            ListField.of(
+                    QUANTITY,
+                    "uren",
+                    "aantal uren",
+                    "gewerkte uren",
+                    "aantal",
+                    "duur",
+                    "hours",
+                    "quantity",
+                    "duration"));
+
+    private HoursFiles() {}
+
+    /** The rows of a file, and those of them that were hidden. */
+    record FileRows(List<TypedLine> rows, List<WorkRemark> hidden) {}
+
+    /** Refuses the operation as {@link ListFile#read} does. */
+    static ListFile open(Blob file) throws IOException {
+        return ListFile.read(file, FIELDS);
+    }
+
+    /** Namesakes with different staff numbers get their number behind their name. */
+    static FileRows read(HoursFile file) throws IOException {
+        MappedLines mapped = open(file.content()).lines(file.sheet(), file.mapping(), MAX_ROWS);
+        ColumnMapping columns = mapped.mapping();
+        Map<String, Set<String>> numbers = new HashMap<>();
+        for (Line line : mapped.lines()) {
+            Set<String> ofName =
+                    numbers.computeIfAbsent(WorkerNames.key(columns.value(line, WORKER)), key -> new HashSet<>());
+            Optional.of(columns.value(line, NUMBER))
+                    .filter(number -> !number.isEmpty())
+                    .ifPresent(ofName::add);
+        }
+        FileRows read = new FileRows(new ArrayList<>(), new ArrayList<>());
+        for (Line line : mapped.lines()) {
+            String name = columns.value(line, WORKER);
+            if (!name.isEmpty() && numbers.get(WorkerNames.key(name)).size() > 1) {
+                name += " (" + columns.value(line, NUMBER) + ")";
+            }
+            if (line.hidden()) {
+                read.hidden().add(WorkFinding.HIDDEN_ROW.at(line.number(), "", ""));
+            } else {
+                read.rows()
+                        .add(new TypedLine(
+                                line.number(),
+                                name,
+                                columns.value(line, RATE),
+                                columns.value(line, DAY),
+                                columns.value(line, QUANTITY)));
+            }
+        }
+        return read;
+    }
+}

@@ -1,0 +1,94 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.care.CareLines;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+
+/** The lines of statements of any kind, for one request or one round of a task. For one thread. */
+final class LineKinds {
+    private final List<LineKind> kinds;
+    private final Set<String> unreachable = new HashSet<>();
+
+    /** The first kind that covers a statement has its lines. Timesheets cover all, so they come last. */
+    LineKinds(Organisation organisation, WorkRows rows) {
+        this.kinds = List.of(new CareLines(organisation), new TimesheetLines(organisation, rows));
+    }
+
+    /** A supplier's node that has not answered is not asked again. */
+    Optional<LineFault> faultOf(WorkRow work) {
+        try {
+            return unreachable.contains(work.host())
+                    ? Optional.of(LineFault.UNREACHABLE)
+                    : kindOf(work).faultOf(work);
+        } catch (LedgerBusyException away) {
+            unreachable.add(work.host());
+            return Optional.of(LineFault.UNREACHABLE);
+        }
+    }
+
+    Optional<Timesheet> sheetOf(WorkRow work) {
+        return kindOf(work).sheetOf(work);
+    }
+
+    /** Files the client's copies that are still lacking, the last of them in one transaction with a call. */
+    void copyAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
+        fileAndCall(LineKind::copiesOf, works, clerk, call);
+    }
+
+    /** The same for what tells the supplier about the faults. */
+    void explainAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
+        fileAndCall(LineKind::findingsOf, works, clerk, call);
+    }
+
+    private void fileAndCall(
+            BiFunction<LineKind, List<WorkRow>, List<Edit<?>>> dossiers,
+            List<WorkRow> works,
+            Clerk clerk,
+            Call<?> call) {
+        List<Edit<?>> edits = new ArrayList<>();
+        for (LineKind kind : kinds) {
+            edits.addAll(dossiers.apply(
+                    kind,
+                    works.stream().filter(work -> kindOf(work).equals(kind)).toList()));
+        }
+        fileAllAndCall(edits, clerk, call);
+    }
+
+    static void fileAllAndCall(List<Edit<?>> edits, Clerk clerk, Call<?> call) {
+        int last = edits.size() - 1;
+        edits.subList(0, Math.max(last, 0)).forEach(edit -> isFiled(edit, clerk));
+        if (edits.isEmpty() || !isFiled(edits.get(last), clerk, call)) {
+            clerk.call(call);
+        }
+    }
+
+    /** False if the node's task or a colleague has filed it meanwhile. Its id follows from the lines, so that one serves as well. */
+    private static boolean isFiled(Edit<?> edit, Clerk clerk, Call<?>... with) {
+        try {
+            clerk.file(edit, with);
+            return true;
+        } catch (OperationRejectedException | RevertedException refusal) {
+            String reason = refusal instanceof RevertedException reverted ? reverted.code() : refusal.getMessage();
+            if (!"Overtaken".equals(reason)) {
+                throw refusal;
+            }
+            return false;
+        }
+    }
+
+    private LineKind kindOf(WorkRow work) {
+        return kinds.stream().filter(kind -> kind.covers(work)).findFirst().orElseThrow();
+    }
+}

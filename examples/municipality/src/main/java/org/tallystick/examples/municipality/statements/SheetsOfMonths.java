@@ -1,0 +1,44 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.contracts.agreement.TermsRecords.Cycle;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
+import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
+
+/** Collects the lines with which {@link WorkerWarnings} compares a statement. It asks no other node. */
+record SheetsOfMonths(WorkRows rows, LineKinds lines) {
+    private static final String AROUND = "supplier_name = ? and " + WorkRows.VISIBLE
+            + " and entry_credits is null and entry_period >= ? and entry_period <= ?"
+            + " and (entry_period >= ? or entry_period = ?)";
+
+    /** A supplier's statements that count, that a party may see, and whose period may share a day with this one. */
+    List<PlacedSheet> around(Party party, Party supplier, WorkBasis basis, YearMonth period) {
+        String quarter = Cycle.QUARTER.periodOf(period.atDay(1)).toString();
+        String last = YearMonth.from(basis.terms().cycle().endOf(period)).toString();
+        List<PlacedSheet> found = new ArrayList<>();
+        Map<TermsId, WorkBasis> bases = new HashMap<>();
+        for (StatedWork work : rows.where(
+                AROUND, supplier.name(), party.name(), party.name(), quarter, last, period.toString(), quarter)) {
+            WorkEntry entry = work.entry();
+            if (WorkDrafts.holdsPlace(work.row())
+                    && TimesheetCheck.hasWorker(entry)
+                    && entry.cases().isEmpty()) {
+                WorkBasis its = bases.computeIfAbsent(
+                        new TermsId(entry.agreement(), entry.version()), id -> rows.basisOf(entry));
+                if (!its.terms().cycle().endOf(entry.period()).isBefore(period.atDay(1))) {
+                    lines.sheetOf(work.row())
+                            .filter(sheet -> TimesheetCheck.isWellFormed(sheet, entry, its))
+                            .ifPresent(sheet -> found.add(new PlacedSheet(sheet, its, entry.period())));
+                }
+            }
+        }
+        return found;
+    }
+}

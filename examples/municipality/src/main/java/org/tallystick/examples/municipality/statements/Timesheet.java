@@ -1,0 +1,79 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.application.Secrets;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Hash;
+
+/**
+ * The lines of one statement. The ledger has only their {@link #commitment}.
+ *
+ * @param salt random, so that the commitment gives nothing away
+ * @param worker empty for a milestone or a credit
+ * @param remark what was delivered, or the reason of a credit; may be empty
+ * @param lines by rate, then by day; none for a milestone or a credit
+ */
+public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> lines) {
+    /** The parts of a unit: for hours they are seconds. So 7:20 is exact, and only the sum of a rate is rounded. */
+    public static final long PARTS = 3_600;
+
+    /** Enough for four rates on each day of a quarter. */
+    static final int MAX_LINES = 400;
+
+    static final int MAX_REMARK = 500;
+
+    /**
+     * What a worker has done at one rate.
+     *
+     * @param rate its position in the terms
+     * @param day empty for the total of the period
+     * @param parts the quantity times {@link #PARTS}
+     */
+    public record TimeLine(int rate, Optional<LocalDate> day, long parts) {}
+
+    /** Copies the list. */
+    public Timesheet {
+        lines = List.copyOf(lines);
+    }
+
+    /** The words with a milestone or a credit. */
+    static Timesheet ofRemark(String remark) {
+        return new Timesheet(Secrets.random(), "", remark, List.of());
+    }
+
+    /** SHA-256 of all fields. */
+    public Hash commitment() {
+        CanonicalWriter out = new CanonicalWriter(256).text("tallystick/timesheet/lines");
+        out.hash(salt).text(worker).text(remark).i32(lines.size());
+        lines.forEach(line -> out.i32(line.rate())
+                .text(line.day().map(LocalDate::toString).orElse(""))
+                .i64(line.parts()));
+        return Sha256.hash(out.toBytes());
+    }
+
+    /** The sum of each rate in hundredths, rounded half up. */
+    List<WorkItem> items() {
+        NavigableMap<Integer, Long> sums = new TreeMap<>();
+        lines.forEach(line -> sums.merge(line.rate(), line.parts(), Long::sum));
+        return sums.entrySet().stream()
+                .map(sum -> WorkItem.rate(sum.getKey(), hundredthsOf(sum.getValue())))
+                .filter(item -> item.hundredths() > 0)
+                .toList();
+    }
+
+    static long hundredthsOf(long parts) {
+        return (parts * 100 + PARTS / 2) / PARTS;
+    }
+
+    /** Without the worker, who must not reach a log. */
+    @Override
+    public String toString() {
+        return "lines " + commitment().shortHex();
+    }
+}

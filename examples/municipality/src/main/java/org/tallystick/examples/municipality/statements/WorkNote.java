@@ -1,0 +1,28 @@
+package org.tallystick.examples.municipality.statements;
+
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * A client's words for its supplier. Those of a dispute have their {@link #commitment} as id, which the dispute names. A wish for a
+ * credit has the id of its statement.
+ */
+public record WorkNote(Hash salt, @MaxBytes(4_000) String text) {
+    static final Kind<WorkNote> KIND = Kind.of(WorkNote.class).shared();
+
+    static final int MAX_LENGTH = 1_000;
+
+    /** SHA-256 of a label, the salt in hexadecimal and the text. {@code decisions.js} computes the same. */
+    public Hash commitment() {
+        return Sha256.hash(Bytes.utf8("work note " + salt.toHex() + text));
+    }
+
+    /** Without the words, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "note " + commitment().shortHex();
+    }
+}

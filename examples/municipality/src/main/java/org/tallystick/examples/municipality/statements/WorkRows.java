@@ -1,0 +1,155 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
+import org.tallystick.contracts.agreement.WorkRecords.TimeStopped;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkInPlaceOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.Agreements;
+import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
+import org.tallystick.model.Hash;
+
+/** Reads statements, and the terms under which they stand. Safe for use by several threads; methods block. */
+final class WorkRows {
+    /** A client sees a statement once its supplier has signed. The two question marks are the party. */
+    static final String VISIBLE = "(supplier_name = ? or (client_name = ? and trail_approver_key is not null))";
+
+    private static final int MAX_ROWS = 2_000;
+
+    private final Organisation organisation;
+    private final Agreements agreements;
+
+    /** A statement or a credit, with its id. */
+    record StatedWork(Hash id, WorkRow row) {
+        WorkEntry entry() {
+            return row.entry();
+        }
+    }
+
+    WorkRows(Organisation organisation) {
+        this.organisation = organisation;
+        this.agreements = new Agreements(organisation);
+    }
+
+    Agreements agreements() {
+        return agreements;
+    }
+
+    /** Refuses the operation with {@code NotFound} unless the party may see it. */
+    WorkRow get(Party party, Hash id) {
+        return find(id).filter(row -> row.supplier().equals(party)
+                        || (row.client().equals(party) && row.trail().approver().isPresent()))
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    Optional<WorkRow> find(Hash id) {
+        return organisation.kit().query(new WorkOf(id));
+    }
+
+    /** The newest statement with the subject or milestone of an entry; for a credit, the newest on the same statement. */
+    Optional<StatedWork> inPlaceOf(WorkEntry entry) {
+        return organisation.kit().query(new WorkInPlaceOf(entry)).map(this::stated);
+    }
+
+    /**
+     * The first 2,000 that meet a condition in SQL, the newest period first. Those that count come before all others, so a supplier
+     * cannot hide one behind many that it has withdrawn. A row may have changed since it met the condition.
+     */
+    List<StatedWork> where(String condition, Object... arguments) {
+        String sql = "select id from ledger_agreement_works where " + condition
+                + " order by case when state in ('WITHDRAWN', 'CORRECTED', 'DISPUTED', 'OUTDATED') then 1 else 0 end,"
+                + " entry_period desc, trail_preparer_at_ms, id limit " + MAX_ROWS;
+        return organisation.kit().lists().select(sql, row -> Hash.fromHex(row.getString(1)), arguments).stream()
+                .map(this::stated)
+                .toList();
+    }
+
+    /** The statements and credits of one period that a party may see. */
+    List<StatedWork> ofPeriod(Party party, Hash agreement, YearMonth period) {
+        return where(
+                "entry_agreement = ? and entry_period = ? and " + VISIBLE,
+                agreement,
+                period.toString(),
+                party.name(),
+                party.name());
+    }
+
+    /** Those of all periods. */
+    List<StatedWork> ofAgreement(Party party, Hash agreement) {
+        String sql = "select distinct entry_period from ledger_agreement_works where entry_agreement = ?";
+        return organisation.kit().lists().select(sql, row -> YearMonth.parse(row.getString(1)), agreement).stream()
+                .flatMap(period -> ofPeriod(party, agreement, period).stream())
+                .toList();
+    }
+
+    private StatedWork stated(Hash id) {
+        return new StatedWork(id, find(id).orElseThrow());
+    }
+
+    /** The version in force; refuses the operation with {@code NotTheSupplier} for its client. */
+    WorkBasis basisForSupplier(Party party, Hash agreement) {
+        Agreed agreed = agreements.getFor(party, agreement);
+        Operation.require(agreed.terms().supplier().equals(party), "NotTheSupplier");
+        return basisOf(agreed);
+    }
+
+    WorkBasis basisOf(WorkEntry entry) {
+        return basisOf(agreements.get(entry.agreement(), entry.version()));
+    }
+
+    AgreementRow agreement(Hash id) {
+        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.refusal("NoAgreement"));
+    }
+
+    AgreementTerms terms(Hash agreement, int version) {
+        return organisation
+                .kit()
+                .query(new TermsOf(agreement, version))
+                .orElseThrow()
+                .terms();
+    }
+
+    /** The cents that a client's budget has left; none if it has set no budget. */
+    long budgetLeft(Party client, int year) {
+        return organisation
+                .kit()
+                .query(new YearBudgetOf(client, year))
+                .map(budget -> budget.left().units())
+                .orElse(0L);
+    }
+
+    /** When silence accepts a statement, unless the contract is stopped before. */
+    Optional<Instant> silenceAt(WorkRow row) {
+        Kit kit = organisation.kit();
+        return row.due()
+                .filter(due -> row.state() == WorkState.NOTICED)
+                .map(due -> due.plus(kit.query(new TimeStopped(kit.now()))));
+    }
+
+    /** Whether the contract's time stands still. */
+    boolean isStopped() {
+        Kit kit = organisation.kit();
+        Instant now = kit.now();
+        return !kit.query(new TimeStopped(now)).equals(kit.query(new TimeStopped(now.plusMillis(1))));
+    }
+
+    private static WorkBasis basisOf(Agreed agreed) {
+        AgreementRow row = agreed.row();
+        return new WorkBasis(
+                agreed.id(), agreed.version(), agreed.terms(), agreed.wording(), row.firstDay(), row.lastDay());
+    }
+}

@@ -1,0 +1,82 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.SigningLimits;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkBar;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * A caller, and what the contract will let this caller sign. It is for screens and lists; the contract decides.
+ *
+ * @param person the pseudonym; that of an outside supplier is its key's hash
+ */
+record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isManager) {
+    static WorkSigner of(Organisation organisation, Request request) {
+        Kit kit = organisation.kit();
+        AccountId key = request.caller();
+        return new WorkSigner(
+                organisation.partyOf(request),
+                kit.personOf(key).orElse(key.hash()),
+                kit.hasRole(key, Organisation.BUDGET_HOLDER),
+                kit.hasRole(key, Organisation.MANAGER));
+    }
+
+    boolean isApprover() {
+        return isBudgetHolder || isManager;
+    }
+
+    /** The most cents that this caller signs in one statement. */
+    long mandate(AgreementTerms terms) {
+        SigningLimits limits = party.equals(terms.client()) ? terms.clientMandates() : terms.supplierMandates();
+        return Math.max(
+                isBudgetHolder ? limits.budgetHolder().units() : 0,
+                isManager ? limits.manager().units() : 0);
+    }
+
+    /** The signature that a statement needs from this caller's side now. */
+    Optional<WorkDecision> awaited(WorkRow work) {
+        if (party.equals(work.supplier())) {
+            return Optional.of(WorkDecision.APPROVE).filter(approve -> work.state() == WorkState.PREPARED);
+        }
+        return Optional.of(WorkDecision.ACCEPT).filter(accept -> work.state().awaitsClient());
+    }
+
+    /** Why this caller cannot give that signature. */
+    Optional<WorkBar> bar(WorkRow work, AgreementTerms terms) {
+        if (awaited(work).isEmpty()) {
+            return Optional.empty();
+        } else if (work.trail().preparer().person().equals(person)) {
+            return Optional.of(WorkBar.PREPARER);
+        } else if (mandate(terms) == 0) {
+            return Optional.of(WorkBar.FUNCTION);
+        }
+        return Optional.of(WorkBar.MANDATE).filter(bar -> work.amount().units() > mandate(terms));
+    }
+
+    /** All that this caller can sign about a statement. A dispute needs no mandate. */
+    List<WorkDecision> decisions(WorkRow work, AgreementTerms terms) {
+        List<WorkDecision> decisions = new ArrayList<>();
+        awaited(work).filter(decision -> bar(work, terms).isEmpty()).ifPresent(decisions::add);
+        if (party.equals(work.supplier()) && (work.state().isOpen() || needsCorrection(work))) {
+            decisions.add(WorkDecision.WITHDRAW);
+        } else if (party.equals(work.client()) && work.state().awaitsClient() && isApprover()) {
+            decisions.add(WorkDecision.DISPUTE);
+        }
+        return decisions;
+    }
+
+    static boolean needsCorrection(WorkRow work) {
+        return work.state() == WorkState.DISPUTED || work.state() == WorkState.OUTDATED;
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
+
+/**
+ * How much of the calendar a worker's lines take, in seconds. An hour takes an hour and a day takes a day; pieces and kilometres take
+ * nothing.
+ *
+ * @param byDay of the lines that name a day
+ * @param total of all lines
+ * @param hours of all lines at a rate by the hour
+ */
+record WorkedTime(NavigableMap<LocalDate, Long> byDay, long total, long hours) {
+    static final long HOURS_A_DAY = 24;
+    static final long DAY = HOURS_A_DAY * Timesheet.PARTS;
+
+    static WorkedTime of(Timesheet sheet, WorkBasis basis) {
+        NavigableMap<LocalDate, Long> byDay = new TreeMap<>();
+        long total = 0;
+        long hours = 0;
+        for (TimeLine line : sheet.lines()) {
+            long seconds = switch (basis.unitOf(line.rate())) {
+                case HOUR -> line.parts();
+                case DAY -> line.parts() * HOURS_A_DAY;
+                default -> 0;
+            };
+            line.day().ifPresent(day -> byDay.merge(day, seconds, Long::sum));
+            total += seconds;
+            hours += basis.unitOf(line.rate()) == Wording.Unit.HOUR ? seconds : 0;
+        }
+        return new WorkedTime(byDay, total, hours);
+    }
+
+    WorkedTime plus(WorkedTime other) {
+        NavigableMap<LocalDate, Long> both = new TreeMap<>(byDay);
+        other.byDay.forEach((day, seconds) -> both.merge(day, seconds, Long::sum));
+        return new WorkedTime(both, total + other.total, hours + other.hours);
+    }
+
+    /** The days that have more than a day's time. */
+    List<LocalDate> impossibleDays() {
+        return byDay.keySet().stream().filter(day -> byDay.get(day) > DAY).toList();
+    }
+
+    boolean isPossibleIn(long days) {
+        return impossibleDays().isEmpty() && total <= days * DAY;
+    }
+}

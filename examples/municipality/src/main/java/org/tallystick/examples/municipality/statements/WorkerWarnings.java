@@ -1,0 +1,83 @@
+package org.tallystick.examples.municipality.statements;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
+
+/** What is possible and still deserves a look. The preparer and the approvers of both sides get the same warnings. */
+final class WorkerWarnings {
+    // The bounds of the Dutch Working Hours Act for one shift and one week.
+    private static final long LONG_DAY = 12 * Timesheet.PARTS;
+    private static final long LONG_WEEK = 60 * Timesheet.PARTS;
+    private static final long DAYS_A_WEEK = 7;
+
+    private WorkerWarnings() {}
+
+    /** A worker's lines, with the terms and the period of their statement. */
+    record PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period) {
+        boolean isBeside(PlacedSheet other) {
+            return basis.agreement().equals(other.basis.agreement()) && period.equals(other.period);
+        }
+
+        WorkedTime time() {
+            return WorkedTime.of(sheet, basis);
+        }
+    }
+
+    /** The others are the supplier's statements that count in the same months, under any agreement. They may include this one. */
+    static List<WorkRemark> of(PlacedSheet placed, List<PlacedSheet> others) {
+        String worker = placed.sheet().worker();
+        List<WorkRemark> warnings = new ArrayList<>();
+        others.stream()
+                .filter(other -> other.isBeside(placed)
+                        && WorkerNames.mayBeOne(worker, other.sheet().worker()))
+                .limit(3)
+                .forEach(other -> warnings.add(
+                        WorkFinding.SIMILAR_NAME.about(worker, other.sheet().worker())));
+        longDay(placed).ifPresent(day -> warnings.add(WorkFinding.LONG_DAY.about(worker, day)));
+        long days = placed.basis().daysIn(placed.period());
+        if (placed.time().hours() * DAYS_A_WEEK > LONG_WEEK * Math.max(days, DAYS_A_WEEK)) {
+            warnings.add(WorkFinding.LONG_WEEKS.about(worker, ""));
+        }
+        if (isBusyElsewhere(placed, others)) {
+            warnings.add(WorkFinding.BUSY_ELSEWHERE.about(worker, ""));
+        }
+        return warnings;
+    }
+
+    private static Optional<LocalDate> longDay(PlacedSheet placed) {
+        NavigableMap<LocalDate, Long> hours = new TreeMap<>();
+        placed.sheet().lines().stream()
+                .filter(line -> placed.basis().unitOf(line.rate()) == Wording.Unit.HOUR)
+                .forEach(line -> line.day().ifPresent(day -> hours.merge(day, line.parts(), Long::sum)));
+        return hours.keySet().stream().filter(day -> hours.get(day) > LONG_DAY).findFirst();
+    }
+
+    /** A total counts only beside those of the same period, and then the bound is that of long weeks. */
+    private static boolean isBusyElsewhere(PlacedSheet placed, List<PlacedSheet> others) {
+        String key = WorkerNames.key(placed.sheet().worker());
+        LocalDate end = placed.basis().terms().cycle().endOf(placed.period());
+        WorkedTime own = placed.time();
+        WorkedTime all = own;
+        long hoursOfPeriod = own.hours();
+        for (PlacedSheet other : others) {
+            if (!other.isBeside(placed)
+                    && WorkerNames.key(other.sheet().worker()).equals(key)) {
+                all = all.plus(other.time());
+                boolean isWithin = !other.period().isBefore(placed.period())
+                        && !other.basis().terms().cycle().endOf(other.period()).isAfter(end);
+                hoursOfPeriod += isWithin ? other.time().hours() : 0;
+            }
+        }
+        long days = ChronoUnit.DAYS.between(placed.period().atDay(1), end) + 1;
+        return all.impossibleDays().stream().anyMatch(own.byDay()::containsKey)
+                || (hoursOfPeriod > own.hours() && hoursOfPeriod * DAYS_A_WEEK > LONG_WEEK * days);
+    }
+}

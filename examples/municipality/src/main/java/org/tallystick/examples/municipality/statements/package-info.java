@@ -1,0 +1,2 @@
+/** Statements of work, and credits. */
+package org.tallystick.examples.municipality.statements;

@@ -1,2 +1,0 @@
-/** Statements of work, and credits. */
-package org.tallystick.examples.municipality.work;

@@ -1,0 +1,197 @@
+package org.tallystick.examples.municipality.statements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
+import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
+import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
+import org.tallystick.examples.municipality.statements.WorkOperations.DraftTyped;
+import org.tallystick.examples.municipality.statements.WorkOperations.ListWork;
+import org.tallystick.examples.municipality.statements.WorkOperations.ShowWorkPeriod;
+import org.tallystick.examples.municipality.statements.WorkViews.PeriodSum;
+import org.tallystick.examples.municipality.statements.WorkViews.ShownWork;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
+import org.tallystick.examples.municipality.statements.WorkViews.WorkDraft;
+import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+class WorkRelayTest {
+    private final BenchWork work =
+            new BenchWork(terms -> terms.maximum(1_000_000).mandates(1_000_000, 500_000));
+    private final BenchOrganisation town = work.client;
+    private final BenchOrganisation village = work.supplier;
+
+    @Test
+    void sixWorkersTakeOneTransactionForEachSignatureAndOneInvoice() {
+        WorkDraft draft = work.draft(Stream.of("Anna", "Bram", "Cees", "Dirk", "Emma", "Fien")
+                .map(name -> name + ";Adviser;;7:30")
+                .toArray(String[]::new));
+        village.manager();
+        town.manager();
+        long before = work.region.bench().nextHeight();
+        List<Hash> works = work.accept(work.approve(work.prepare(draft)));
+        assertThat(work.region.bench().nextHeight() - before).isEqualTo(3);
+
+        work.region.settle();
+        assertThat(works).hasSize(6).allSatisfy(id -> {
+            assertThat(work.row(id).amount()).isEqualTo(Amount.of(60_000));
+            assertThat(work.row(id).invoice().orElseThrow().number()).isEqualTo(1);
+        });
+        village.setAway(true);
+        assertThat(work.shown(town, works.get(0)).sheet().orElseThrow().worker())
+                .isEqualTo("Anna");
+    }
+
+    @Test
+    void aStatementIsPreparedOnce() {
+        WorkBatch first = work.draft("Anna;Adviser;;8").batches().get(0);
+        WorkBatch second = work.draft("ANNA;Clerk;;9").batches().get(0);
+        village.call(village.teamLead(), work.signed(village.teamLead(), first));
+        village.refuses("StatedTwice", village.teamLead(), work.signed(village.teamLead(), first));
+        village.refuses("StatedTwice", village.teamLead(), work.signed(village.teamLead(), second));
+    }
+
+    @Test
+    void theSuppliersNodeRelaysNoStatementThatItsLinesDoNotBearOut() {
+        WorkBatch honest = work.draft("Anna;Adviser;;8").batches().get(0);
+        Timesheet sheet = honest.lines().sheets().get(0);
+        List<WorkItem> more = List.of(WorkItem.rate(0, 900));
+        WorkEntry inflated =
+                work.basis().entry(FEBRUARY, sheet, more, honest.lines().id(), Optional.empty());
+        WorkEntry misplaced = work.basis().entry(FEBRUARY, sheet, sheet.items(), Secrets.random(), Optional.empty());
+        for (WorkEntry entry : List.of(inflated, misplaced)) {
+            village.refuses(
+                    "LinesDiffer",
+                    village.teamLead(),
+                    work.signed(village.teamLead(), new WorkBatch(honest.lines(), List.of(entry))));
+        }
+        village.refuses("WrongSignature", village.manager(), work.signed(village.teamLead(), honest));
+        town.refuses("NotTheSupplier", town.teamLead(), work.signed(town.teamLead(), honest));
+    }
+
+    @Test
+    void thePreparerDoesNotApprove() {
+        AccountId manager = village.manager();
+        List<Hash> works = village.call(
+                manager,
+                work.signed(manager, work.draft("Anna;Adviser;;8").batches().get(0)));
+        village.refuses("PreparerApproves", manager, work.verdict(manager, WorkDecision.APPROVE, works));
+    }
+
+    @Test
+    void anApproverNeedsTheMandateAndTheFunction() {
+        List<Hash> works = work.prepare("Anna;Adviser;;70");
+        village.refuses(
+                "BeyondMandate", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, works));
+        AccountId leaver = village.budgetHolder(2);
+        village.dismiss(leaver, Organisation.BUDGET_HOLDER);
+        village.refuses("NotInFunction", leaver, work.verdict(leaver, WorkDecision.APPROVE, works));
+
+        village.call(village.budgetHolder(0), work.verdict(village.budgetHolder(0), WorkDecision.APPROVE, works));
+        town.refuses("BeyondMandate", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.refuses("NotInFunction", town.teamLead(), work.verdict(town.teamLead(), WorkDecision.ACCEPT, works));
+        village.refuses("NotAllowed", village.manager(), work.verdict(village.manager(), WorkDecision.ACCEPT, works));
+    }
+
+    @Test
+    void whatFittedWhenItWasPreparedCanExceedTheMaximumWhenItIsApproved() {
+        List<Hash> late = work.prepare("Anna;Adviser;;60");
+        work.approved("Bram;Adviser;;60", "Cees;Adviser;;60");
+        village.refuses("AboveAgreed", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, late));
+    }
+
+    @Test
+    void anAmendmentOutdatesDraftsAndOpenStatements() {
+        WorkBatch drafted = work.draft("Anna;Adviser;;8").batches().get(0);
+        List<Hash> open = work.approved("Bram;Adviser;;8");
+        BenchTerms.agree(TermsBuilder.after(work.offer).price(0, 9_000).build(), town, village);
+
+        village.refuses("TermsAmended", village.teamLead(), work.signed(village.teamLead(), drafted));
+        town.refuses("TermsAmended", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, open));
+        Hash again = work.prepare("Bram;Adviser;;8").get(0);
+        assertThat(work.row(again).amount()).isEqualTo(Amount.of(72_000));
+        assertThat(work.states(open)).containsExactly(WorkState.CORRECTED);
+    }
+
+    @Test
+    void theClientCannotAcceptLinesThatItsNodeCannotReadButCanDisputeThem() {
+        List<Hash> works = work.approved("Anna;Adviser;;8");
+        village.setAway(true);
+        town.refuses("LinesUnreachable", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.call(town.manager(), work.dispute(works, DisputeGround.LINES_MISSING, "We cannot open them."));
+        assertThat(work.states(works)).containsExactly(WorkState.DISPUTED);
+    }
+
+    @Test
+    void aDisputeHasWordsBesideTheLedgerAndEndsInACorrection() {
+        List<Hash> works = work.approved("Anna;Adviser;;8");
+        town.refuses("DisputeNeedsWords", town.manager(), work.dispute(works, DisputeGround.OTHER, ""));
+        DecideStatements honest = work.dispute(works, DisputeGround.QUANTITY, "Anna was ill for two hours.");
+        town.refuses(
+                "WrongVerdict",
+                town.manager(),
+                new DecideStatements(honest.signed(), Optional.of(new WorkNote(Hash.ZERO, "Other words"))));
+        town.call(town.manager(), honest);
+        assertThat(work.shown(village, works.get(0)).note()).contains("Anna was ill for two hours.");
+
+        Hash correction = work.billed("Anna;Adviser;;6").get(0);
+        assertThat(work.row(correction).corrects()).contains(works.get(0));
+        assertThat(work.states(works)).containsExactly(WorkState.CORRECTED);
+    }
+
+    @Test
+    void aWithdrawalFreesTheAmountAndTheWorker() {
+        List<Hash> works = work.approved("Anna;Adviser;;8");
+        village.call(village.teamLead(), work.verdict(village.teamLead(), WorkDecision.WITHDRAW, works));
+        assertThat(work.period(village, village.manager()).left()).isEqualTo(1_000_000);
+        town.refuses("WrongWorkState", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        assertThat(work.prepare("Anna;Adviser;;8")).hasSize(1);
+    }
+
+    @Test
+    void anOutsideSupplierUsesTheSameOperationsAtItsHost() {
+        BenchSupplier outsider =
+                BenchSupplier.registered(work.region, town, "Bureau Klein").admitted();
+        OfferedTerms offer = BenchTerms.agree(
+                BenchWork.priced(BenchTerms.between(town.organisation().party(), outsider.party()))
+                        .build(),
+                town);
+        BenchTerms.signAsSupplier(work.region, town, outsider.key(), offer);
+        WorkDraft draft =
+                outsider.call(new DraftTyped(offer.agreement(), FEBRUARY, BenchWork.rows("Kees Klein;Clerk;;10")));
+        List<Hash> works =
+                outsider.call(work.signed(outsider.key(), draft.batches().get(0)));
+        work.region.settle();
+        assertThat(work.states(works)).containsExactly(WorkState.ACKNOWLEDGED);
+
+        town.call(town.manager(), work.dispute(works, DisputeGround.RATE, "We agreed on an adviser."));
+        ShownWork shown = outsider.call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
+                .works()
+                .get(0);
+        assertThat(shown.note()).contains("We agreed on an adviser.");
+        assertThat(shown.names()).isEmpty();
+
+        List<Hash> ofVillage = work.approved("Anna;Adviser;;8");
+        assertThat(outsider.call(new ListWork(Optional.empty())).sums())
+                .extracting(PeriodSum::agreement)
+                .containsOnly(offer.agreement());
+        town.refuses("NoAgreement", outsider.key(), new ShowWorkPeriod(work.agreement, FEBRUARY));
+        town.refuses("NotFound", outsider.key(), work.verdict(outsider.key(), WorkDecision.WITHDRAW, ofVillage));
+    }
+}
