@@ -41,6 +41,8 @@
     <module>storage/projection</module>
     <module>p2p/gateway</module>
     <module>ledger-core/signers</module>
+    <module>ledger-core/certificates</module>
+    <module>ledger-core/anchor</module>
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
     <module>ledger-core/node</module>
@@ -211,6 +213,16 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-anchor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-certificates</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -51,6 +51,16 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-anchor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-certificates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-signers</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-anchor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-signers</artifactId>
     </dependency>
     <dependency>

@@ -47,7 +47,9 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
+            org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.certificates,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
@@ -59,7 +61,9 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
+            org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.certificates,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,
@@ -78,6 +82,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.node to
             org.tallystick.testkit;
     exports org.tallystick.internal.runtime to
+            org.tallystick.anchor,
             org.tallystick.application,
             org.tallystick.gateway,
             org.tallystick.node,

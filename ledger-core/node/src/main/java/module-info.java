@@ -2,6 +2,7 @@
 @SuppressWarnings("requires-automatic") // PostgreSQL's driver has no descriptor
 module org.tallystick.node {
     requires transitive org.tallystick.core;
+    requires transitive org.tallystick.anchor;
     requires transitive org.tallystick.consensus;
     requires transitive org.tallystick.gateway;
     requires transitive org.tallystick.p2p;

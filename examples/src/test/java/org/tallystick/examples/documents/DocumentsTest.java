@@ -51,6 +51,8 @@ class DocumentsTest {
             "ledger-core/testkit",
             "ledger-core/contracts",
             "ledger-core/signers",
+            "ledger-core/certificates",
+            "ledger-core/anchor",
             "ledger-core/spring-boot-starter",
             "storage",
             "storage/projection",

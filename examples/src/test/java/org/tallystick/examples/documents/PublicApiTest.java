@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.tallystick.api.Ledger;
 class PublicApiTest {
     private static final int MAX_PROMISED_TYPES = 225;
     private static final int MAX_KIT_TYPES = 45;
+    private static final int MAX_EVIDENCE_TYPES = 24;
     private static final int MAX_LEDGER_METHODS = 26;
 
     private static final Path ROOT =
@@ -26,6 +28,9 @@ class PublicApiTest {
     private static final List<Path> KIT = Stream.of("ledger-core/contracts", "p2p/application", "ledger-core/signers")
             .map(ROOT::resolve)
             .toList();
+    /** The packages for certificates, the notary and anchors, wherever they stand. */
+    private static final List<String> EVIDENCE = List.of("anchor", "anchors", "certificate", "certificates", "notary");
+
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
     private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");
 
@@ -64,6 +69,19 @@ class PublicApiTest {
     }
 
     @Test
+    void certificatesNotaryAndAnchorsPromiseFewTypes() throws IOException {
+        List<String> promised = new ArrayList<>();
+        for (Path library : libraries()) {
+            promised.addAll(promisedTypesOf(library, PublicApiTest::isEvidence));
+        }
+
+        assertThat(promised)
+                .as(
+                        "public top-level types of certificates, notary and anchors; nest records, or use an internal package")
+                .hasSizeLessThanOrEqualTo(MAX_EVIDENCE_TYPES);
+    }
+
+    @Test
     void theDocumentNamesWhatOfTheTestKitIsPromised() throws IOException {
         assertThat(promisedTypesOf(TEST_KIT)).containsAll(PROMISED_OF_TEST_KIT);
         assertThat(Files.readString(PROMISE)).contains(PROMISED_OF_TEST_KIT);
@@ -89,19 +107,33 @@ class PublicApiTest {
                 .toList();
     }
 
-    /** Reads the sources, since other modules may be writing to their build directories meanwhile. */
     private static List<String> promisedTypesOf(Path module) throws IOException {
+        return promisedTypesOf(module, source -> !isEvidence(source));
+    }
+
+    /** Reads the sources, since other modules may be writing to their build directories meanwhile. */
+    private static List<String> promisedTypesOf(Path module, Predicate<Path> counted) throws IOException {
         Path sources = sourcesOf(module);
         List<String> names = new ArrayList<>();
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (isInPromisedPackage(sources.relativize(file))
+                        && counted.test(sources.relativize(file))
                         && PUBLIC_TOP_LEVEL_TYPE.matcher(Files.readString(file)).find()) {
                     names.add(file.getFileName().toString().replace(".java", ""));
                 }
             }
         }
         return names;
+    }
+
+    private static boolean isEvidence(Path source) {
+        for (Path folder : source) {
+            if (EVIDENCE.contains(folder.toString())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isInPromisedPackage(Path source) {

@@ -193,7 +193,8 @@ class RepairedStoreIT {
             Ledger node = cluster.start(3);
             await().atMost(Duration.ofSeconds(30)).until(() -> node.health().isRunning());
             RepairReport report = node.operations().repair().get(30, TimeUnit.SECONDS);
-            // The keys are random. If the last is that of a large value, both its part of the trie and the value are named.
+            // The keys are random. If the last is that of a large value, both its part of the trie and the value are
+            // named.
             assertThat(report.left()).hasSizeBetween(1, 2).hasOnlyElementsOfType(StoreReport.BadState.class);
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> node.health().isRunning()

@@ -1,0 +1,11 @@
+/** Proof of existence: a notary, and checkpoints that witnesses outside the ledger have fixed in time. */
+module org.tallystick.anchor {
+    requires transitive org.tallystick.contracts;
+    requires transitive org.tallystick.core;
+    requires org.bouncycastle.pkix;
+    requires org.bouncycastle.provider;
+    requires org.bouncycastle.util;
+    requires org.slf4j;
+
+    exports org.tallystick.anchor;
+}
