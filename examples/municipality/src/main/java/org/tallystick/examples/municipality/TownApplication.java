@@ -24,11 +24,14 @@ import org.tallystick.examples.municipality.agreements.AgreementsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
 import org.tallystick.examples.municipality.books.BooksPart;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.certificates.CertificatesPart;
+import org.tallystick.examples.municipality.check.CheckPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.FiguresPart;
 import org.tallystick.examples.municipality.holder.HolderPart;
 import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
+import org.tallystick.examples.municipality.notary.NotaryPart;
 import org.tallystick.examples.municipality.overview.OverviewPart;
 import org.tallystick.examples.municipality.paper.PaperPart;
 import org.tallystick.examples.municipality.paper.Pins;
@@ -77,6 +80,10 @@ public final class TownApplication extends Application {
             BooksPart::install,
             OverviewPart::install,
             SuppliersPart::install);
+
+    /** The same for papers. */
+    private static final List<BiConsumer<Organisation, Definition>> PAPER_PARTS =
+            List.of(CertificatesPart::install, CheckPart::install, NotaryPart::install);
 
     /** Asks what every page shows of the town. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
@@ -181,7 +188,7 @@ public final class TownApplication extends Application {
         PARTS.forEach(part -> part.accept(town, application));
     }
 
-    /** The same for agreements and care, as far as they are among some subjects. */
+    /** The same for agreements, care and papers, as far as they are among some subjects. */
     static void installParts(Organisation organisation, Set<TownSubject> subjects, Definition application) {
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             application.oversight(Organisation.BUDGET_HOLDER, Organisation.MANAGER);
@@ -191,6 +198,11 @@ public final class TownApplication extends Application {
         }
         if (subjects.contains(TownSubject.CARE)) {
             application.department(CarePart.STAFF_ROLES, () -> CarePart.install(organisation, application));
+        }
+        if (subjects.contains(TownSubject.PAPERS)) {
+            application.oversight(Town.OFFICER);
+            application.department(
+                    List.of(Town.OFFICER), () -> PAPER_PARTS.forEach(part -> part.accept(organisation, application)));
         }
     }
 

@@ -11,6 +11,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
@@ -48,7 +49,11 @@ final class TownMandate {
         if (subjects.contains(TownSubject.CARE)) {
             mandate.office(CarePart.OFFICE);
         }
-        return mandate.calls();
+        if (subjects.contains(TownSubject.PAPERS)) {
+            CertificatesPart.addMandate(mandate);
+        }
+        // Benefits and papers share the office of the officers.
+        return mandate.calls().stream().distinct().toList();
     }
 
     /** Adds what an organisation needs for agreements, beside its service and its sign-in. */
@@ -59,10 +64,11 @@ final class TownMandate {
     private static List<String> staffRolesOf(Set<TownSubject> subjects) {
         return subjects.stream()
                 .flatMap(subject -> switch (subject) {
-                    case BENEFITS -> Stream.of(Town.OFFICER);
+                    case BENEFITS, PAPERS -> Stream.of(Town.OFFICER);
                     case AGREEMENTS -> Organisation.STAFF_ROLES.stream();
                     case CARE -> CarePart.STAFF_ROLES.stream();
                 })
+                .distinct()
                 .toList();
     }
 

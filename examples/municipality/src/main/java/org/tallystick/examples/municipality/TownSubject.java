@@ -16,10 +16,12 @@ public enum TownSubject {
     /** Agreements, statements of work and invoices. */
     AGREEMENTS,
     /** The care log. It needs {@link #AGREEMENTS}, under which care is billed. */
-    CARE;
+    CARE,
+    /** Certificates, the notary, and the advice on whether a ledger helps. */
+    PAPERS;
 
-    static final Option OPTION =
-            new Option("subjects", "benefits", "Any of benefits, agreements and care, with commas between them");
+    static final Option OPTION = new Option(
+            "subjects", "benefits", "Any of benefits, agreements, care and papers, with commas between them");
 
     /** The subjects that a node's settings name; an error says what is wrong with them. */
     static Set<TownSubject> read(Values values) {
@@ -37,7 +39,7 @@ public enum TownSubject {
                     .filter(subject -> subject.word().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "expected benefits, agreements or care, not \"" + word + "\"")));
+                            "expected benefits, agreements, care or papers, not \"" + word + "\"")));
         }
         if (subjects.contains(CARE) && !subjects.contains(AGREEMENTS)) {
             throw new IllegalArgumentException("care is billed under an agreement, so add agreements");

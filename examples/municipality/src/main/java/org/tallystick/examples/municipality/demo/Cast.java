@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.demo;
 import static org.tallystick.examples.municipality.TownSubject.AGREEMENTS;
 import static org.tallystick.examples.municipality.TownSubject.BENEFITS;
 import static org.tallystick.examples.municipality.TownSubject.CARE;
+import static org.tallystick.examples.municipality.TownSubject.PAPERS;
 
 import java.util.List;
 import java.util.Set;
@@ -24,7 +25,8 @@ public record Cast(List<CastMember> members) {
     static final int VALIDATORS = 4;
 
     private static final CastMember TOWN = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR);
-    private static final CastMember TOWN_WITH_BENEFITS = TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS);
+    private static final CastMember TOWN_WITH_BENEFITS =
+            TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS).with(PAPERS, Town.OFFICER, List.of());
     private static final CastMember AUDITOR = CastMember.plain(MadeUpTown.AUDITOR, "Kerfstede", MadeUpTown.NEIGHBOUR)
             .with(BENEFITS, Town.AUDITOR, List.of(MadeUpTown.AUDITOR_NAME));
     private static final CastMember NEIGHBOUR = CastMember.plain(MadeUpTown.NEIGHBOUR, "Lindewaard", MadeUpTown.TOWN);
@@ -42,7 +44,7 @@ public record Cast(List<CastMember> members) {
             .withAgreements("Eva Scholten", "Erik Timmer", "Maud Peeters", "Thijs Kramer")
             .payingForCare();
 
-    /** The town with its benefits, and its auditor. The other two run plain nodes. */
+    /** The town with its benefits and papers, and its auditor. The other two run plain nodes. */
     public static final Cast BENEFITS_ONLY = new Cast(List.of(TOWN_WITH_BENEFITS, NEIGHBOUR, FOUNDATION, AUDITOR));
 
     /** Two municipalities, a care organisation and an insurer, without benefits. */

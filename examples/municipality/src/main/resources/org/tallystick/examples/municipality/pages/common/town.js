@@ -49,7 +49,7 @@ export const town = {
   objections: '',
   regulation: '',
   publicUrl: '',
-  /** @type {('BENEFITS' | 'AGREEMENTS' | 'CARE')[]} */
+  /** @type {('BENEFITS' | 'AGREEMENTS' | 'CARE' | 'PAPERS')[]} */
   subjects: ['BENEFITS'],
   organisation: '',
   isOperator: true,

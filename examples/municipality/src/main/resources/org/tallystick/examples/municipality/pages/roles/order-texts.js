@@ -19,4 +19,5 @@ import '../books/texts.js';
 import '../overview/texts.js';
 import '../suppliers/texts.js';
 import '../care/texts.js';
+import '../certificates/texts.js';
 import '../schemes/sentences.js';

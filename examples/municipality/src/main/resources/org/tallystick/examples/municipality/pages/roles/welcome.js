@@ -23,7 +23,14 @@ function careEntries() {
   return card(t('welcome.care'), buttons, el('p', link('care', t('welcome.careOffice'))));
 }
 
-const ENTRIES = { BENEFITS: benefitsEntries, AGREEMENTS: agreementsEntries, CARE: careEntries };
+function papersEntries() {
+  const ask = linkButton('resident', t('welcome.resident'), { primary: true });
+  const buttons = row(ask, linkButton('check', t('welcome.check')), linkButton('notary', t('welcome.notary')));
+  const links = [el('p', link('papers', t('welcome.papersOffice'))), el('p', link('advice', t('welcome.advice')))];
+  return card(t('welcome.papers'), buttons, links);
+}
+
+const ENTRIES = { BENEFITS: benefitsEntries, AGREEMENTS: agreementsEntries, CARE: careEntries, PAPERS: papersEntries };
 
 function drawWelcome() {
   if (!town.isOperator) {

@@ -1,0 +1,2 @@
+/** The notary: proof that documents existed. */
+package org.tallystick.examples.municipality.notary;

@@ -1,0 +1,3 @@
+export default {
+  'advice.title': 'Does a ledger help here?',
+};

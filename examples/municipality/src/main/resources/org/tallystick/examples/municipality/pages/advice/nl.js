@@ -1,0 +1,3 @@
+export default {
+  'advice.title': 'Helpt een grootboek hier?',
+};

@@ -1,0 +1,3 @@
+export default {
+  'certificates.title': 'Verklaringen',
+};

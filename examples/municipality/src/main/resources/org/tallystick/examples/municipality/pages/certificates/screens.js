@@ -1,0 +1,6 @@
+// The screens that this folder adds to a role.
+/** @import { Screen } from '../kit/router.js' */
+import { t } from './texts.js';
+
+/** @type {Record<string, Screen>} */
+export const papers = { '': { tab: t('certificates.title'), title: t('certificates.title'), draw: () => [] } };

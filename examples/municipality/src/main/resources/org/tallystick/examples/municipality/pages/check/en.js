@@ -1,0 +1,3 @@
+export default {
+  'check.title': 'Check a certificate',
+};

@@ -1,0 +1,3 @@
+export default {
+  'notary.title': 'Notary',
+};

@@ -1,0 +1,21 @@
+// The desk at which officers issue certificates.
+/** @import { Screen } from '../kit/router.js' */
+import { papers as certificates } from '../certificates/screens.js';
+import { t } from '../common/texts.js';
+import { oversightScreens } from '../kit/oversight.js';
+import { staffList } from '../kit/sign-in/staff-screen.js';
+import './order-texts.js';
+
+export * from '../kit/staff.js';
+
+/** @returns {string} */
+export function name() {
+  return t('papers.name');
+}
+
+/** @type {Record<string, Screen>} */
+export const screens = {
+  ...certificates,
+  ...oversightScreens,
+  staff: { tab: t('office.staff'), title: t('office.staff'), draw: () => staffList() },
+};
