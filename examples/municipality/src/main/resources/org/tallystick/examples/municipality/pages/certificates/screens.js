@@ -3,4 +3,4 @@
 import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const papers = { '': { tab: t('certificates.title'), title: t('certificates.title'), draw: () => [] } };
+export const desk = { '': { tab: t('certificates.title'), title: t('certificates.title'), draw: () => [] } };

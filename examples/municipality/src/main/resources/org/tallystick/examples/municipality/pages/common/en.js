@@ -20,7 +20,7 @@ export default {
   'welcome.notary': 'Prove that a file existed',
   'welcome.papersOffice': 'I issue certificates',
   'welcome.advice': 'Does a ledger help here?',
-  'papers.name': 'Civil affairs',
+  'desk.name': 'Civil affairs',
   'contracts.name': 'Agreements',
   'office.name': 'Office',
   'office.staff': 'Staff',

@@ -20,7 +20,7 @@ export default {
   'welcome.notary': 'Bewijzen dat een bestand bestond',
   'welcome.papersOffice': 'Ik geef verklaringen af',
   'welcome.advice': 'Helpt een grootboek hier?',
-  'papers.name': 'Burgerzaken',
+  'desk.name': 'Burgerzaken',
   'contracts.name': 'Overeenkomsten',
   'office.name': 'Kantoor',
   'office.staff': 'Medewerkers',

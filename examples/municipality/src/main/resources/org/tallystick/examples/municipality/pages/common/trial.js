@@ -16,6 +16,9 @@ const PAGES = {
   midwife: 'midwife',
 };
 
+/** Officers have two desks. */
+const OFFICERS_PAGES = ['office', 'desk'];
+
 const WIDE_SCREEN = '(min-width: 40rem)';
 
 /** @type {ReturnType<typeof listMadeUpPersons> | undefined} */
@@ -40,10 +43,10 @@ async function addColleagues(line, roleId) {
   const signedIn = await staffSignIn();
   for (const { name, groups } of await persons) {
     const role = /** @type {keyof typeof PAGES} */ (groups[0]);
-    if (role === 'officer' && roleId !== PAGES.officer) {
+    if (role === 'officer' && !OFFICERS_PAGES.includes(roleId)) {
       continue;
     }
-    const href = madeUpSignInLink(name, nextAddress(PAGES[role], roleId));
+    const href = madeUpSignInLink(name, nextAddress(role === 'officer' ? roleId : PAGES[role], roleId));
     const isCurrent = name === signedIn?.name && 'true';
     line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));
   }
@@ -65,7 +68,7 @@ function otherOrganisations(roleId) {
  * @returns {HTMLElement | false} nothing outside a trial of several organisations, or on pages that are not for staff
  */
 export function trialBar(roleId) {
-  if (town.region.length === 0 || !Object.values(PAGES).includes(roleId)) {
+  if (town.region.length === 0 || ![...Object.values(PAGES), ...OFFICERS_PAGES].includes(roleId)) {
     return false;
   }
   const colleagues = el('p', el('span', t('trial.here')));

@@ -24,9 +24,9 @@ function careEntries() {
 }
 
 function papersEntries() {
-  const ask = linkButton('resident', t('welcome.resident'), { primary: true });
+  const ask = linkButton('papers', t('welcome.resident'), { primary: true });
   const buttons = row(ask, linkButton('check', t('welcome.check')), linkButton('notary', t('welcome.notary')));
-  const links = [el('p', link('papers', t('welcome.papersOffice'))), el('p', link('advice', t('welcome.advice')))];
+  const links = [el('p', link('desk', t('welcome.papersOffice'))), el('p', link('advice', t('welcome.advice')))];
   return card(t('welcome.papers'), buttons, links);
 }
 

@@ -1,6 +1,6 @@
 // The desk at which officers issue certificates.
 /** @import { Screen } from '../kit/router.js' */
-import { papers as certificates } from '../certificates/screens.js';
+import { desk as certificates } from '../certificates/screens.js';
 import { t } from '../common/texts.js';
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
@@ -10,7 +10,7 @@ export * from '../kit/staff.js';
 
 /** @returns {string} */
 export function name() {
-  return t('papers.name');
+  return t('desk.name');
 }
 
 /** @type {Record<string, Screen>} */
