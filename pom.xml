@@ -596,7 +596,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Of the first tier only the random tests run again, at their full length. -->
+            <!-- Of the first tier only the random tests run again, at their full length; .ci/long asks for them. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>

@@ -74,9 +74,9 @@ jobs:
         run: .ci/javascript
 
   acceptance:
-    name: Acceptance tier
+    name: Acceptance tier and long runs
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -88,6 +88,8 @@ jobs:
           cache: maven
       - name: Test with real clusters, programs and a browser
         run: .ci/acceptance
+      - name: Long runs
+        run: .ci/long
       - name: Keep the test reports and screenshots of a failure
         if: failure()
         uses: actions/upload-artifact@v4

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that has a short form and a full one, and takes its length from {@link RunLength}. The fast tier runs the
- * short form. The acceptance tier runs the tests with this mark again, at their full length.
+ * Marks a test that takes too long for every build. A unit test with this mark takes its length from {@link RunLength}: the
+ * fast tier runs its short form, and {@code .ci/long} the full one. An integration test with it is left to {@code .ci/long}.
  */
 @Tag("long-run")
 @Target({ElementType.TYPE, ElementType.METHOD})

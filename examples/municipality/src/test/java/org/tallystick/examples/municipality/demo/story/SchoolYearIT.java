@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.testkit.LongRun;
 
+@LongRun
 class SchoolYearIT {
     /** The story with few payments, and in one process, where nodes are closed rather than killed. */
     @Test
