@@ -4,7 +4,9 @@ import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
@@ -13,6 +15,7 @@ import org.tallystick.application.internal.ApplicationService;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
+import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.node.NodeApplication;
 
 /**
@@ -79,6 +82,15 @@ public abstract class Application implements NodeApplication {
 
         /** Adds public files to those of the kit, such as {@link Pages#beside}. */
         void files(Map<String, URL> files);
+
+        /**
+         * Answers {@code GET /app/public/FOLDER/PATH} for every client and every site, without sign-in. At most four documents are made
+         * at once, so keep one that is costly.
+         *
+         * @param folder lower-case letters and hyphens
+         * @param source gets the unchecked path below the folder, and may block; an empty answer is status 404
+         */
+        void publish(String folder, Function<String, Optional<Document>> source);
 
         /** Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. */
         void every(Duration pause, Consumer<Clerk> task);

@@ -4,6 +4,7 @@ import java.net.URL;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
@@ -29,6 +30,23 @@ public interface WebApplication {
      * @param json the unchecked body, at most 4 MiB
      */
     CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json);
+
+    /**
+     * Answers {@code GET /app/public/PATH}, which every client and every site may ask without signing in. Called on several threads;
+     * must not block. An empty answer is status 404, and the future may fail with {@link LedgerBusyException} (503).
+     *
+     * @param path unchecked, such as {@code status/3}
+     */
+    default CompletableFuture<Optional<Document>> document(String path) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /**
+     * A public document that changes, so that it cannot be one of the {@link #files()}. No cache keeps it.
+     *
+     * @param mediaType such as {@code application/json}
+     */
+    record Document(String mediaType, Bytes content) {}
 
     /** The application refuses an operation. The message is a constant, which the client gets as {@code reason}. */
     final class OperationRejectedException extends RuntimeException {

@@ -9,11 +9,13 @@ import static org.tallystick.projection.Town.MUNICIPALITY;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -259,6 +261,12 @@ class GatewayAccessTest extends GatewayFixture {
                         ? CompletableFuture.completedFuture(Bytes.utf8(caller + " " + json.size()))
                         : CompletableFuture.failedFuture(new WebApplication.OperationRejectedException("NoSuchThing"));
             }
+
+            @Override
+            public CompletableFuture<Optional<Document>> document(String path) {
+                Document list = new Document("application/statuslist+jwt", Bytes.utf8("a list"));
+                return CompletableFuture.completedFuture(Optional.of(list).filter(found -> path.equals("status/3")));
+            }
         });
         open();
         assertThat(post("/app/size", "1".repeat(3 << 20)).body()).isEqualTo(Town.id(MUNICIPALITY) + " " + (3 << 20));
@@ -268,5 +276,16 @@ class GatewayAccessTest extends GatewayFixture {
         token = null;
         assertThat(outcome(post("/app/size", "{}"))).isEqualTo("401 NO_STATEMENT");
         assertThat(get("/app/").body()).isEqualTo("Hello");
+        assertThat(get("/app/public/status/3").body()).isEqualTo("a list");
+        assertThat(get("/app/public/status/4").statusCode()).isEqualTo(404);
+        String foreign = " HTTP/1.1\nHost: HOST\nOrigin: https://wallet.example\nConnection: close\n\n";
+        assertThat(new String(
+                        raw("GET /app/public/status/3" + foreign)
+                                .getInputStream()
+                                .readAllBytes(),
+                        StandardCharsets.UTF_8))
+                .contains("access-control-allow-origin: *", "content-type: application/statuslist+jwt");
+        assertThat(status(raw("POST /app/public/status/3" + foreign))).isEqualTo("403");
+        assertThat(status(raw("GET /app/public/../../v1/genesis" + foreign))).isEqualTo("404");
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,6 +42,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
     private static final int WORKERS = 64;
     private static final int WORKERS_FOR_A_KEY = 16;
+    private static final int WORKERS_FOR_DOCUMENTS = 4;
     private static final int MAX_QUEUED = 1_024;
     private static final int IDLE_SECONDS = 60;
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -54,6 +56,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ThreadPoolExecutor workers;
     private final CallerLanes lanes;
+    private final CallerLanes documentLane;
     private long erasuresSeen = -1; // only for the thread that tidies; below 0 until its first look
 
     private ApplicationService(RunningKit kit, Blueprint blueprint) {
@@ -64,6 +67,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
         this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
+        this.documentLane = new CallerLanes(workers, WORKERS_FOR_DOCUMENTS);
     }
 
     /** Has an application define itself, and adds it to a node that is not open yet. */
@@ -166,6 +170,28 @@ public final class ApplicationService implements LedgerService, WebApplication {
                     .thenCompose(Function.identity());
         } catch (RejectedExecutionException e) {
             throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");
+        }
+    }
+
+    /** Readers of documents have no key, so they share one lane. */
+    @Override
+    public CompletableFuture<Optional<Document>> document(String path) {
+        try {
+            return CompletableFuture.supplyAsync(
+                    () -> makeDocument(path), task -> documentLane.execute(kit.service(), task));
+        } catch (RejectedExecutionException e) {
+            throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");
+        }
+    }
+
+    private Optional<Document> makeDocument(String path) {
+        if (!kit.ledger().health().isRunning()) { // a document from old blocks could hide a change
+            throw new LedgerBusyException("the node is not in step with the others");
+        }
+        try {
+            return blueprint.document(path);
+        } catch (RuntimeException e) {
+            throw HandlerFaults.forCaller("a public document", e, /* isStaff= */ false);
         }
     }
 

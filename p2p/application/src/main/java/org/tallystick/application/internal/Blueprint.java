@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.application.Access;
@@ -24,6 +25,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Pages;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
 
@@ -43,6 +45,7 @@ final class Blueprint implements Application.Definition {
     private final NodeApplication.Setup setup;
     private final Map<String, Registered> operations = new TreeMap<>();
     private final Map<String, URL> files = new TreeMap<>(Pages.ofKit());
+    private final Map<String, Function<String, Optional<Document>>> publications = new TreeMap<>();
     private final Set<String> oversightRoles = new TreeSet<>();
     private final Set<String> orderRoles = new TreeSet<>();
     private final List<Repeated> tasks = new ArrayList<>();
@@ -162,6 +165,21 @@ final class Blueprint implements Application.Definition {
     public void files(Map<String, URL> more) {
         requireOpen();
         files.putAll(more);
+    }
+
+    @Override
+    public void publish(String folder, Function<String, Optional<Document>> source) {
+        requireOpen();
+        if (!folder.matches("[a-z-]+") || publications.putIfAbsent(folder, source) != null) {
+            throw new IllegalArgumentException(folder + " is taken, or has more than lower-case letters and hyphens");
+        }
+    }
+
+    /** The document at a path that begins with its folder. May block. */
+    Optional<Document> document(String path) {
+        String[] parts = path.split("/", 2);
+        return Optional.ofNullable(publications.get(parts[0]))
+                .flatMap(source -> source.apply(parts.length == 2 ? parts[1] : ""));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
@@ -27,6 +28,7 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication.Setup;
 
@@ -37,6 +39,7 @@ public final class BenchService implements Application.Definition {
     private final Map<Class<?>, Served> operations = new HashMap<>();
     private final Map<Class<?>, Kind<?>> kinds = new HashMap<>();
     private final Map<String, OrderKind> orderKinds = new HashMap<>();
+    private final Map<String, Function<String, Optional<Document>>> publications = new HashMap<>();
     private final List<Consumer<Clerk>> tasks = new ArrayList<>();
     private final List<Supplier<List<String>>> warningSources = new ArrayList<>();
 
@@ -162,6 +165,16 @@ public final class BenchService implements Application.Definition {
     @Override
     public void warnings(Supplier<List<String>> source) {
         warningSources.add(source);
+    }
+
+    @Override
+    public void publish(String folder, Function<String, Optional<Document>> source) {
+        publications.put(folder, source);
+    }
+
+    /** What a stranger gets at a path below a published folder. */
+    public Optional<Document> document(String folder, String path) {
+        return publications.get(folder).apply(path);
     }
 
     /** What the node's health would say. */

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.routes.ApplicationRoute;
 
 /** Decides which sites' pages may call the gateway, and tells their browsers so (CORS). Immutable. */
 final class CorsPolicy {
@@ -34,10 +35,16 @@ final class CorsPolicy {
     void requireAllowed(HttpRequest head, List<URI> gatewayAddresses) {
         String origin = head.headers().get("origin");
         boolean isAllowed = origin == null ? !isEmbeddedByAnotherSite(head) : isAllowed(origin, gatewayAddresses);
-        if (!isAllowed) {
+        if (!isAllowed && !asksForPublicDocument(head)) {
             throw new HttpProblem(
                     HttpStatus.FORBIDDEN, "FOREIGN_ORIGIN", "pages of other sites may not call this gateway");
         }
+    }
+
+    /** Such a document is the same for all readers, so a wallet on any site may read it. */
+    private static boolean asksForPublicDocument(HttpRequest head) {
+        return head.method().equals(HttpMethod.GET)
+                && GatewayAddresses.pathOf(head).startsWith(ApplicationRoute.DOCUMENTS);
     }
 
     /** Links, images and scripts send no {@code Origin}. Another site may link to a page, and may use nothing else. */
@@ -55,6 +62,10 @@ final class CorsPolicy {
     /** Adds the CORS headers to a response, if its request has come from another site that may call. */
     void addHeaders(HttpRequest head, HttpHeaders response) {
         String origin = head.headers().get("origin", "");
+        if (asksForPublicDocument(head)) {
+            response.set("access-control-allow-origin", "*");
+            return;
+        }
         if (!allowedOrigins.contains(origin)) {
             return;
         }

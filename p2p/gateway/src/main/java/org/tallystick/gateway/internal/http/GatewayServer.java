@@ -98,7 +98,9 @@ public final class GatewayServer {
         routes.addAll(new StreamRoutes(ledger, feed).routes());
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
         if (settings.application().isPresent()) {
-            routes.add(new ApplicationRoute(settings.application().get(), runtime, timeouts.applicationCall()).route());
+            ApplicationRoute application =
+                    new ApplicationRoute(settings.application().get(), runtime, timeouts.applicationCall());
+            routes.addAll(List.of(application.route(), application.documentRoute()));
         }
         RouteTable table = new RouteTable(routes, new PageFiles(settings.application()));
 

@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.routes;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -14,7 +15,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The operations of a {@link WebApplication}. Thread-safe.
+ * The operations and public documents of a {@link WebApplication}. Thread-safe.
  *
  * <p>The application keeps a call, with its body, even after the client has hung up, and the gateway cannot take it back. So
  * room must be left in advance: what a payer has, added to what its groups and its tier have, stays within a bound. Each
@@ -23,6 +24,9 @@ import org.tallystick.spi.runtime.NodeRuntime;
 public final class ApplicationRoute {
     /** The beginning of the paths of an application's operations and files. */
     public static final String PREFIX = "/app/";
+
+    /** The beginning of the paths of its public documents. */
+    public static final String DOCUMENTS = PREFIX + "public/";
 
     /** The bound on the sum over a payer, its groups and its tier: 16 MiB for an account alone, 12 MiB for an address. */
     private static final long MAX_SUM_BYTES = 48 << 20;
@@ -50,17 +54,38 @@ public final class ApplicationRoute {
                 .answerLater(AnswerFormat.json(Object.class), this::call);
     }
 
+    /** Not {@link RouteAccess#PUBLIC}, since a document costs work, which the client's budget must bound. */
+    public Route documentRoute() {
+        return Route.get(DOCUMENTS + "{path...}")
+                .id("getApplicationDocument")
+                .access(RouteAccess.CLIENT)
+                .on(RouteWorker.INLINE)
+                .answerLater(AnswerFormat.BINARY, this::document);
+    }
+
     private CompletableFuture<HttpAnswer> call(AuthorizedRequest request) {
+        return withRoom(request, this::handOver).thenApply(json -> HttpAnswer.ok(MediaTypes.JSON, json));
+    }
+
+    private CompletableFuture<HttpAnswer> document(AuthorizedRequest request) {
+        return withRoom(
+                        request,
+                        asked -> application.document(asked.parameters().get("path")))
+                .thenApply(found -> found.orElseThrow(() -> HttpProblem.notFound("such document")))
+                .thenApply(document -> HttpAnswer.ok(document.mediaType(), document.content()));
+    }
+
+    private <T> CompletableFuture<T> withRoom(
+            AuthorizedRequest request, Function<AuthorizedRequest, CompletableFuture<T>> work) {
         int bytes = Math.max(MIN_BYTES_PER_CALL, request.progress().bodySize());
         Object token = reserve(request.payer(), bytes);
         NodeRuntime.Scheduled giveUp = runtime.schedule(longestCall, () -> release(token));
         return CompletableFuture.completedFuture(request)
-                .thenCompose(this::handOver) // inside the future, so that an exception releases the room too
-                .whenComplete((json, fault) -> {
+                .thenCompose(work) // inside the future, so that an exception releases the room too
+                .whenComplete((answer, fault) -> {
                     giveUp.cancel();
                     release(token);
-                })
-                .thenApply(json -> HttpAnswer.ok(MediaTypes.JSON, json));
+                });
     }
 
     private CompletableFuture<Bytes> handOver(AuthorizedRequest request) {

@@ -4,8 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The path of a route with its parameters in braces, such as {@code /v1/blocks/{block}}. Immutable. */
+/**
+ * The path of a route with its parameters in braces, such as {@code /v1/blocks/{block}}. A last parameter whose name ends in three
+ * dots takes the rest of the path. Immutable.
+ */
 public final class PathTemplate {
+    private static final String REST = "...}";
+
     private final List<String> segments;
 
     public PathTemplate(String text) {
@@ -19,7 +24,7 @@ public final class PathTemplate {
 
     /** Whether a path, given as its segments, has this form. */
     boolean matches(List<String> path) {
-        if (path.size() != segments.size()) {
+        if (path.size() < segments.size() || (path.size() > segments.size() && !takesRest())) {
             return false;
         }
         for (int i = 0; i < segments.size(); i++) {
@@ -35,7 +40,8 @@ public final class PathTemplate {
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < segments.size(); i++) {
             if (isParameter(segments.get(i))) {
-                values.put(nameOf(segments.get(i)), path.get(i));
+                int end = segments.get(i).endsWith(REST) ? path.size() : i + 1;
+                values.put(nameOf(segments.get(i)), String.join("/", path.subList(i, end)));
             }
         }
         return values;
@@ -54,12 +60,16 @@ public final class PathTemplate {
         return new PathTemplate(toString().replace("{" + parameter + "}", value));
     }
 
+    private boolean takesRest() {
+        return !segments.isEmpty() && segments.get(segments.size() - 1).endsWith(REST);
+    }
+
     private static boolean isParameter(String segment) {
         return segment.startsWith("{");
     }
 
     private static String nameOf(String parameter) {
-        return parameter.substring(1, parameter.length() - 1);
+        return parameter.substring(1, parameter.length() - (parameter.endsWith(REST) ? REST.length() : 1));
     }
 
     @Override
