@@ -82,7 +82,8 @@ function topBar(application, role) {
   return el('div.top', brand, languageButton());
 }
 
-function languageButton() {
+/** @returns {HTMLElement} a button that loads the page again in the other language */
+export function languageButton() {
   const other = t('locale.otherLanguage');
   const switchLanguage = () => {
     localStorage.setItem('language', other);

@@ -1,0 +1,165 @@
+// A saved page is one HTML file that works from a disk, without any service.
+//
+// The browser puts it together from the very modules and style sheets that it is served. Each module becomes a `data:`
+// address in an import map. Its text stays the same, except for the names of its imports and `import.meta.url`.
+import { download, el, fill } from '../../parts.js';
+import { language } from '../../words.js';
+import { explain, refuse } from './errors.js';
+import { toBase64 } from './files.js';
+import { languageButton } from './frame.js';
+import { settings } from './state.js';
+import { find } from './widgets.js';
+
+/** @import { Child } from '../../parts.js' */
+
+/**
+ * @typedef {object} SavedPage
+ * @property {string} entry the address of the module that calls `showSavedPage`; only static imports are followed
+ * @property {unknown} data JSON that is built in: above all, what the page trusts
+ */
+
+const STATIC_IMPORT = /^((?:import|export)\b[^;'"]*?\bfrom |import )['"](\.\.?\/[^'"]+)['"]/gm;
+const STYLE_IMPORT = /^@import ['"]([^'"]+)['"];/gm;
+const DATA_ID = 'built-in';
+
+/** Stands in for the server's origin, so that a saved page names no host. */
+const NO_ORIGIN = 'https://saved.invalid';
+
+/** A saved page can load nothing but what it contains, and can send nothing. */
+const POLICY =
+  "default-src 'none'; style-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'";
+
+/** @param {URL} address */
+async function fetchText(address) {
+  const response = await fetch(address).catch(() => undefined);
+  return response?.ok ? response.text() : refuse('UNREACHABLE');
+}
+
+/**
+ * @param {string} mediaType
+ * @param {string} text
+ */
+function dataAddress(mediaType, text) {
+  return `data:${mediaType};charset=utf-8;base64,${toBase64(new TextEncoder().encode(text))}`;
+}
+
+/**
+ * The name of a module in the import map. It is a bare one, since nothing is relative to a `data:` address.
+ * @param {URL} address
+ */
+function moduleName(address) {
+  return `saved${address.pathname}`;
+}
+
+/**
+ * Adds a module and all that it imports.
+ * @param {URL} address
+ * @param {Map<string, string>} modules the `data:` address for each name
+ */
+async function addModule(address, modules) {
+  const name = moduleName(address);
+  if (modules.has(name)) {
+    return;
+  }
+  modules.set(name, '');
+  /** @type {URL[]} */
+  const imported = [];
+  const source = (await fetchText(address))
+    .replace(STATIC_IMPORT, (_, start, path) => {
+      const target = new URL(path, address);
+      imported.push(target);
+      return start + JSON.stringify(moduleName(target));
+    })
+    .replace(/\bimport\.meta\.url(?=[),;])/g, JSON.stringify(NO_ORIGIN + address.pathname));
+  modules.set(name, dataAddress('text/javascript', source));
+  await Promise.all(imported.map((target) => addModule(target, modules)));
+}
+
+/**
+ * @param {URL} address of a style sheet
+ * @returns {Promise<string>} its rules, after those of the sheets that it imports
+ */
+async function allRules(address) {
+  const text = await fetchText(address);
+  const imported = Array.from(text.matchAll(STYLE_IMPORT), ([, path]) => allRules(new URL(path, address)));
+  return [...(await Promise.all(imported)), text.replace(STYLE_IMPORT, '')].join('\n');
+}
+
+/**
+ * JSON that cannot end the element in which it stands.
+ * @param {unknown} value
+ */
+function embeddedJson(value) {
+  return JSON.stringify(value, null, 1).replaceAll('<', '\\u003c');
+}
+
+/**
+ * How a content security policy names an inline script.
+ * @param {string} script
+ */
+async function hashSource(script) {
+  const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script));
+  return `'sha256-${toBase64(new Uint8Array(hash))}'`;
+}
+
+/**
+ * The text of a saved page. The same files and data always give the same text.
+ * @param {SavedPage} page
+ * @param {string[]} styleSheets their addresses
+ * @returns {Promise<string>}
+ * @throws UNREACHABLE if a file cannot be fetched
+ */
+export async function assemblePage({ entry, data }, styleSheets) {
+  /** @type {Map<string, string>} */
+  const modules = new Map();
+  await addModule(new URL(entry), modules);
+  const rules = await Promise.all(styleSheets.map((sheet) => allRules(new URL(sheet))));
+  const names = [...modules.keys()].sort();
+  const importMap = embeddedJson({ imports: Object.fromEntries(names.map((name) => [name, modules.get(name)])) });
+  const start = `import ${embeddedJson(moduleName(new URL(entry)))};`;
+  const policy = `${POLICY}; script-src data: ${await hashSource(importMap)} ${await hashSource(start)}`;
+  return `<!doctype html>
+<html>
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Tallystick</title>
+<script type="application/json" id="${DATA_ID}">${embeddedJson({ settings, data })}</script>
+<link rel="stylesheet" href="${dataAddress('text/css', rules.join('\n'))}">
+<script type="importmap">${importMap}</script>
+<script type="module">${start}</script>
+</head>
+<body class="narrow"><header></header><main tabindex="-1"></main></body>
+</html>
+`;
+}
+
+/**
+ * Lets the browser save a page, with the style sheets of the present one.
+ * @param {string} fileName such as `notary.html`
+ * @param {SavedPage} page
+ * @returns {Promise<void>}
+ * @throws UNREACHABLE
+ */
+export async function savePage(fileName, page) {
+  const styleSheets = Array.from(document.styleSheets).flatMap(({ href }) => href ?? []);
+  download(fileName, await assemblePage(page, styleSheets));
+}
+
+/**
+ * Draws the only screen of a saved page. Call it once, from the entry.
+ * @param {object} screen
+ * @param {string} screen.title
+ * @param {(data: any) => Child | Promise<Child>} screen.draw gets the data that was built in
+ * @returns {Promise<void>}
+ */
+export async function showSavedPage({ title, draw }) {
+  const builtIn = JSON.parse(find(document, `#${DATA_ID}`).textContent ?? '');
+  Object.assign(settings, builtIn.settings);
+  document.documentElement.lang = language;
+  document.title = title;
+  fill(find(document, 'header'), el('div.top', el('span.brand', 'Tallystick'), languageButton()));
+  const content = await Promise.resolve(builtIn.data).then(draw).catch(explain);
+  fill(find(document, 'main'), el('h1', title), content);
+}
