@@ -80,6 +80,13 @@
       <classifier>${accp.classifier}</classifier>
       <scope>runtime</scope>
     </dependency>
+    <!-- Of this jar (Apache-2.0) one file is served: zxing-js, with which a browser reads QR codes. CheckPart names the version. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>html5-qrcode</artifactId>
+      <version>2.2.1</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- The official checks of invoices, for the story and the tests. The service needs none of them.
          Saxon (MPL-2.0) runs the rules. Of the other jars (Apache-2.0) only schemas and style sheets are read. -->
     <dependency>

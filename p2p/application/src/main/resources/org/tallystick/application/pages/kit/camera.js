@@ -1,4 +1,4 @@
-// Reads a QR code with the camera. Where the browser cannot decode one, the server does.
+// Reads a QR code with the camera. Where the browser cannot decode one, the caller's decoder or the server does.
 import { el, fill } from '../../parts.js';
 import { ensure, refuse } from './errors.js';
 import { fileToBase64 } from './files.js';
@@ -24,10 +24,11 @@ const SHADE_MASK = 0xf0;
 /**
  * Shows the camera's picture until it has a QR code.
  * @param {HTMLElement} place for the picture
+ * @param {Decoder} [ownDecoder] takes the server's place, for codes that it must not see
  * @returns {Promise<string>} the text of the code
  * @throws NoCamera if there is none; NoQrCode if it sees no code within a minute, or the picture has left the page
  */
-export async function scanWithCamera(place) {
+export async function scanWithCamera(place, ownDecoder) {
   const stream = await navigator.mediaDevices?.getUserMedia(REAR_CAMERA).catch(() => undefined);
   ensure(stream, 'NoCamera');
   try {
@@ -35,7 +36,7 @@ export async function scanWithCamera(place) {
     Object.assign(video, { srcObject: stream, muted: true, playsInline: true });
     fill(place, video);
     await video.play();
-    return await watch(video, (await browserDecoder()) ?? serverDecoder());
+    return await watch(video, (await browserQrDecoder()) ?? ownDecoder ?? serverDecoder());
   } finally {
     stream.getTracks().forEach((track) => track.stop());
   }
@@ -57,16 +58,19 @@ async function watch(video, decode) {
   return refuse('NoQrCode');
 }
 
-/** @returns {Promise<Decoder | undefined>} undefined if the browser cannot read QR codes */
-async function browserDecoder() {
+/**
+ * The browser's own reader of QR codes.
+ * @returns {Promise<((picture: ImageBitmapSource) => Promise<string | undefined>) | undefined>} undefined without one
+ */
+export async function browserQrDecoder() {
   const BarcodeDetector = Reflect.get(globalThis, 'BarcodeDetector');
   const formats = (await BarcodeDetector?.getSupportedFormats()) ?? [];
   if (!formats.includes('qr_code')) {
     return undefined;
   }
   const detector = new BarcodeDetector({ formats: ['qr_code'] });
-  return async (video) => {
-    const [found] = await detector.detect(video);
+  return async (picture) => {
+    const [found] = await detector.detect(picture);
     return found?.rawValue;
   };
 }

@@ -4,7 +4,7 @@ export * from '../../parts.js';
 export { language } from '../../words.js';
 export { pathInRole, pathTo } from './address.js';
 export { keepsStorage } from './browser.js';
-export { scanWithCamera } from './camera.js';
+export { browserQrDecoder, scanWithCamera } from './camera.js';
 export { beforeAndAfter, defineFieldFormats, differences } from './changes.js';
 export * from './codes.js';
 export * from './errors.js';

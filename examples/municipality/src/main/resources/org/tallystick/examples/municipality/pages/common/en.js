@@ -50,4 +50,6 @@ export default {
   'reason.BadText': 'The text is empty or too long. Change it and try again.',
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
   'qr.label': 'QR code',
+  'reason.NoPhoto': 'This file is not a picture. Choose a photo or a screenshot of the QR code.',
+  'reason.NoQrCodeInPhoto': 'No QR code can be read in this picture. Take it from nearer, straight and in good light.',
 };

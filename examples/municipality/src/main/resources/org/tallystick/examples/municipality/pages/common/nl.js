@@ -50,4 +50,6 @@ export default {
   'reason.BadText': 'De tekst is leeg of te lang. Pas hem aan en probeer het opnieuw.',
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
   'qr.label': 'QR-code',
+  'reason.NoPhoto': 'Dit bestand is geen afbeelding. Kies een foto of schermafbeelding van de QR-code.',
+  'reason.NoQrCodeInPhoto': 'Op deze foto is geen QR-code te lezen. Maak de foto van dichtbij, recht en in goed licht.',
 };
