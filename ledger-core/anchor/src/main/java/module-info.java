@@ -8,4 +8,5 @@ module org.tallystick.anchor {
     requires org.slf4j;
 
     exports org.tallystick.anchor;
+    exports org.tallystick.anchor.notary;
 }

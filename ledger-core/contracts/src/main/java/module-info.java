@@ -5,11 +5,15 @@ module org.tallystick.contracts {
 
     exports org.tallystick.contracts.agreement;
     exports org.tallystick.contracts.entitlement;
+    exports org.tallystick.contracts.notary;
 
     opens org.tallystick.contracts.agreement to
             org.tallystick.core,
             org.tallystick.testkit;
     opens org.tallystick.contracts.entitlement to
+            org.tallystick.core,
+            org.tallystick.testkit;
+    opens org.tallystick.contracts.notary to
             org.tallystick.core,
             org.tallystick.testkit;
 }

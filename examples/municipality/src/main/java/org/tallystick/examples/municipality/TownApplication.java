@@ -19,6 +19,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.notary.Notary;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.agreements.AgreementsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
@@ -121,7 +122,7 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement());
+        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Notary());
     }
 
     @Override

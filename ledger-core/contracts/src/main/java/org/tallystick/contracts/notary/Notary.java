@@ -1,0 +1,179 @@
+package org.tallystick.contracts.notary;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.Statement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * Records when the ledger first saw a root over salted hashes of files. Names, sizes and salts stay with the owner.
+ *
+ * <ul>
+ *   <li>An entry never changes and is never removed, so a node can prove it again after its block was pruned.
+ *   <li>An entry is found by root and signer together. A stranger who sends a root first blocks nothing.
+ *   <li>Only the signer of an entry can name it as the earlier version.
+ * </ul>
+ *
+ * <p>Every account that may send transactions may notarize; its quota bounds the state that it fills.
+ */
+public final class Notary extends RecordContract {
+    /** The most roots in an answer to {@link LaterVersions}. */
+    public static final int MAX_LISTED = 100;
+
+    /** Records a root without a signer. A repetition changes nothing, and answers with the first entry. */
+    public record Notarize(Hash root) implements Call<Notarization> {}
+
+    /** The same with a signer, who need not be the sender. */
+    public record NotarizeSigned(Signed<Ownership> signed) implements Call<Notarization> {}
+
+    /**
+     * What an owner signs.
+     *
+     * @param follows the root of the earlier version, which the same account has signed
+     */
+    public record Ownership(
+            Hash root, Optional<Hash> follows, long number, Instant validUntil, Optional<AccountId> submitter)
+            implements Statement {}
+
+    /** The entry of a root and a signer. */
+    public record NotarizationOf(SignedRoot entry) implements Query<Optional<Notarization>> {}
+
+    /** The roots that name an entry as their earlier version: the first {@link #MAX_LISTED} above {@code after}. */
+    public record LaterVersions(Hash root, AccountId signer, Optional<Hash> after) implements Query<List<Hash>> {}
+
+    /** A root was recorded. */
+    public record Notarized(Hash root, Optional<AccountId> signer, Optional<Hash> follows) implements Event {}
+
+    /** The key of an entry. */
+    public record SignedRoot(Hash root, Optional<AccountId> signer) {}
+
+    /**
+     * An entry.
+     *
+     * @param time of the block that recorded it
+     * @param height of that block
+     * @param version 1, or one more than that of the entry that it follows
+     */
+    public record Notarization(Instant time, long height, long version, Optional<Hash> follows) {}
+
+    /** The key of a link between two versions. */
+    public record Succession(AccountId signer, Hash earlier, Hash later) {}
+
+    /** The signer has no entry with the root that was named as the earlier version. */
+    @Label(in = "en", value = "Only the signer of the earlier version can add a later one.")
+    @Label(in = "nl", value = "Alleen de ondertekenaar van de eerdere versie kan een latere toevoegen.")
+    public record NoEarlierVersion() implements Reason {}
+
+    /** The signer has recorded this root before, with another earlier version or without one. */
+    @Label(in = "en", value = "This root is recorded already, with another history.")
+    @Label(in = "nl", value = "Deze vingerafdruk is al vastgelegd, met een andere voorgeschiedenis.")
+    public record RecordedOtherwise() implements Reason {}
+
+    private static final String ENGLISH = """
+            Notarize = Record that the files under {root} exist.
+            NotarizeSigned = Record signed files.
+            Ownership = I sign the files under {root}.
+            Notarized = The files under {root} were recorded.
+            NotarizationOf = Look up an entry
+            LaterVersions = List later versions
+            follows = earlier version
+            """;
+
+    private static final String DUTCH = """
+            notarize = vastleggen
+            notarizeSigned = ondertekend vastleggen
+            notarized = vastgelegd
+            Notarize = Leg vast dat de bestanden onder {root} bestaan.
+            NotarizeSigned = Leg ondertekende bestanden vast.
+            Ownership = Ik onderteken de bestanden onder {root}.
+            Notarized = De bestanden onder {root} zijn vastgelegd.
+            NotarizationOf = Vastlegging opzoeken
+            LaterVersions = Latere versies opzoeken
+            entries = vastleggingen
+            successions = opvolgingen
+            root = vingerafdruk
+            follows = eerdere versie
+            signer = ondertekenaar
+            signed = ondertekend
+            entry = vastlegging
+            after = na
+            time = tijd
+            height = blok
+            version = versie
+            earlier = eerder
+            later = later
+            number = nummer
+            validUntil = geldig tot
+            submitter = indiener
+            """;
+
+    private final StateMap<SignedRoot, Notarization> entries = lookup("entries", SignedRoot.class, Notarization.class);
+    private final StateMap<Succession, Instant> successions = table("successions", Succession.class, Instant.class);
+
+    /** The rule for each call and query. */
+    public Notary() {
+        super("notary", 1);
+        labels("en", ENGLISH);
+        labels("nl", DUTCH);
+        call(Notarize.class, this::notarize);
+        call(NotarizeSigned.class, this::notarizeSigned);
+        query(NotarizationOf.class, (asked, state) -> entries.get(state, asked.entry()));
+        query(LaterVersions.class, this::laterVersions);
+    }
+
+    private Notarization notarize(Notarize call, CallContext context) {
+        SignedRoot key = new SignedRoot(call.root(), Optional.empty());
+        Optional<Notarization> known = entries.get(context, key);
+        return known.isPresent() ? known.get() : add(key, 1, Optional.empty(), context);
+    }
+
+    private Notarization notarizeSigned(NotarizeSigned call, CallContext context) throws ContractRevert {
+        Ownership ownership = call.signed().statement();
+        AccountId signer = call.signed().signer();
+        SignedRoot key = new SignedRoot(ownership.root(), Optional.of(signer));
+        // Before the statement is used up: a stranger who relays it first must not make the owner's own call fail.
+        Optional<Notarization> known = entries.get(context, key);
+        if (known.isPresent()) {
+            require(known.get().follows().equals(ownership.follows()), new RecordedOtherwise());
+            return known.get();
+        }
+        context.accept(call.signed());
+        if (ownership.follows().isEmpty()) {
+            return add(key, 1, Optional.empty(), context);
+        }
+        Hash earlierRoot = ownership.follows().get();
+        Optional<Notarization> earlier = entries.get(context, new SignedRoot(earlierRoot, key.signer()));
+        require(earlier.isPresent(), new NoEarlierVersion());
+        successions.put(context, new Succession(signer, earlierRoot, key.root()), context.timestamp());
+        return add(key, earlier.get().version() + 1, ownership.follows(), context);
+    }
+
+    private Notarization add(SignedRoot key, long version, Optional<Hash> follows, CallContext context) {
+        Notarization entry = new Notarization(context.timestamp(), context.height(), version, follows);
+        entries.put(context, key, entry);
+        context.emit(new Notarized(key.root(), key.signer(), follows));
+        return entry;
+    }
+
+    private List<Hash> laterVersions(LaterVersions asked, StateReader state) {
+        var links = successions.entries(state).under(asked.signer(), asked.root());
+        if (asked.after().isPresent()) {
+            links = links.after(
+                    new Succession(asked.signer(), asked.root(), asked.after().get()));
+        }
+        return links.first(MAX_LISTED).stream().map(link -> link.key().later()).toList();
+    }
+}
