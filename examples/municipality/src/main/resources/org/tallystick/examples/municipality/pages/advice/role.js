@@ -1,7 +1,11 @@
+// For those who decide whether to build on a ledger. It needs no key.
 /** @import { Screen } from '../kit/router.js' */
+import { drawExamples } from './examples.js';
+import { drawQuestions } from './questions.js';
 import { t } from './texts.js';
 
-export const narrow = true;
-
 /** @type {Record<string, Screen>} */
-export const screens = { '': { title: t('advice.title'), draw: () => [] } };
+export const screens = {
+  '': { tab: t('advice.questions'), title: t('advice.title'), draw: drawQuestions },
+  examples: { tab: t('advice.examples'), title: t('advice.examples'), draw: drawExamples },
+};
