@@ -4,9 +4,13 @@ module org.tallystick.contracts {
     requires transitive org.tallystick.core;
 
     exports org.tallystick.contracts.agreement;
+    exports org.tallystick.contracts.anchors;
     exports org.tallystick.contracts.entitlement;
     exports org.tallystick.contracts.notary;
 
+    opens org.tallystick.contracts.anchors to
+            org.tallystick.core,
+            org.tallystick.testkit;
     opens org.tallystick.contracts.agreement to
             org.tallystick.core,
             org.tallystick.testkit;

@@ -68,6 +68,9 @@ public interface CallContext extends StateReader {
      */
     Optional<Hash> blockHash(long height);
 
+    /** The RFC 6962 root over the hashes of all {@link #height()} earlier blocks, as the header of this block states it. */
+    Hash historyRoot();
+
     /** Whether a signature over a message is valid. Costs many resource units. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
 

@@ -434,6 +434,12 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public Hash historyRoot() {
+        meter.read(Long.SIZE * Hash.SIZE); // at most one hash for each bit of the height
+        return parent.history().root();
+    }
+
+    @Override
     public Optional<Hash> blockHash(long height) {
         meter.read(Hash.SIZE);
         boolean within = height >= 0 && height >= height() - MAX_LOOK_BACK && height < height();

@@ -1,0 +1,66 @@
+package org.tallystick.anchor.internal;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.anchor.HistoryHead;
+import org.tallystick.anchor.SignedNote.VerifierKey;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
+
+/** The types of signature in a note that are known here. */
+public enum NoteAlgorithm {
+    /** Over the text itself (c2sp.org/signed-note). */
+    ED25519(0x01, SignatureScheme.ED25519.keySize()) {
+        @Override
+        public boolean verifies(VerifierKey key, String text, Bytes signature) {
+            PublicKey publicKey = new PublicKey(SignatureScheme.ED25519, publicKeyOf(key));
+            return new Ed25519Verifier().verify(publicKey, text.getBytes(StandardCharsets.UTF_8), signature);
+        }
+    },
+
+    /** Over the fields of a checkpoint (c2sp.org/tlog-cosignature), so it signs no other text. */
+    ML_DSA_44(MlDsaCosignature.TYPE, MlDsaCosignature.PUBLIC_KEY_BYTES) {
+        @Override
+        public boolean verifies(VerifierKey key, String text, Bytes signature) {
+            try {
+                HistoryHead head = HistoryHead.parse(text);
+                return MlDsaCosignature.verify(
+                        publicKeyOf(key), key.name(), head.origin(), head.size(), head.root(), signature);
+            } catch (MalformedException noCheckpoint) {
+                return false;
+            }
+        }
+    };
+
+    private final int type;
+    private final int keySize;
+
+    NoteAlgorithm(int type, int keySize) {
+        this.type = type;
+        this.keySize = keySize;
+    }
+
+    /** The algorithm of a verifier key's material; empty for an unknown type or a wrong length. */
+    public static Optional<NoteAlgorithm> of(Bytes material) {
+        return Stream.of(values())
+                .filter(algorithm -> material.size() == 1 + algorithm.keySize && material.get(0) == algorithm.type)
+                .findFirst();
+    }
+
+    /** The type, followed by a public key. */
+    public Bytes material(Bytes publicKey) {
+        return new CanonicalWriter(1 + keySize).u8(type).raw(publicKey).toBytes();
+    }
+
+    /** Whether a signature, without the id of its key, is that of a key of this algorithm on a text. */
+    public abstract boolean verifies(VerifierKey key, String text, Bytes signature);
+
+    private static Bytes publicKeyOf(VerifierKey key) {
+        return key.material().slice(1, key.material().size() - 1);
+    }
+}

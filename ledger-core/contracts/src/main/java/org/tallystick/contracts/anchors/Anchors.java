@@ -1,0 +1,207 @@
+package org.tallystick.contracts.anchors;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * Keeps anchors: checkpoints of the ledger's history, with the stamps that witnesses outside the ledger have put on them.
+ *
+ * <p>An anchor is made in three calls: {@link Cut}, {@link Publish}, and {@link AddReceipt} for each witness. All stamps stand
+ * in one log, which is an RFC 6962 tree over their evidence. A stamp over a root of that tree {@linkplain Renew renews} all
+ * stamps under it, as in RFC 4998.
+ *
+ * <p>The contract vouches for the size and the root of an anchor. It checks no signature of a note and no stamp: a verifier
+ * does, with keys of its own choice. Stateless, and safe for use by several threads.
+ */
+public final class Anchors extends RecordContract {
+    /** The role that makes all calls, without a scope. Its amount is the most calls of its holder in a day (UTC). */
+    public static final String ANCHORER = "anchorer";
+
+    /** The most bytes in a signed note. */
+    public static final int MAX_NOTE = 8 << 10;
+
+    /** The most bytes in the evidence of a stamp. */
+    public static final int MAX_EVIDENCE = 16 << 10;
+
+    /** The most bytes in the kind and in the name of a witness. */
+    public static final int MAX_NAME = 64;
+
+    /** The most receipts of one anchor. */
+    public static final int MAX_RECEIPTS = 8;
+
+    /** The most numbers in an answer. */
+    public static final int MAX_NUMBERS = 64;
+
+    /**
+     * What a witness has given for a digest. Only the evidence proves anything; the other fields are the sender's word.
+     *
+     * @param kind the form of the evidence, such as {@code rfc3161} or {@code ethereum}
+     * @param witness the sender's name for the witness
+     * @param time at which the digest existed
+     * @param expires when the first certificate in the evidence ends; empty if it rests on none
+     */
+    public record Stamp(
+            @Published @MaxBytes(MAX_NAME) String kind,
+            @Published @MaxBytes(MAX_NAME) String witness,
+            Instant time,
+            Optional<Instant> expires,
+            @MaxBytes(MAX_EVIDENCE) Bytes evidence) {}
+
+    /**
+     * A checkpoint of the history.
+     *
+     * @param size it covers the blocks below this height, and is known by it
+     * @param root the history root of the block at that height
+     * @param at the time of that block
+     * @param note the signed C2SP checkpoint, whose SHA-256 the witnesses fix; no bytes until it is published
+     * @param receipts how many it has
+     */
+    public record Anchor(long size, Hash root, Instant at, AccountId by, Bytes note, int receipts) {}
+
+    /**
+     * A stamp in the log.
+     *
+     * @param number its place, from 0
+     * @param anchor the size of the anchor of which it is a receipt; empty for a renewal
+     * @param renews for a renewal the number of leaves under the stamped root, else 0
+     */
+    public record Entry(long number, Optional<Long> anchor, long renews, Stamp stamp, AccountId by) {}
+
+    /** The root over the first entries of the log, and the RFC 6962 inclusion of one entry in it. */
+    public record LogPath(Hash root, List<Hash> path) {}
+
+    /** A witness, as one account uses it. */
+    public record Engagement(
+            AccountId by, @MaxBytes(MAX_NAME) String witness) {}
+
+    /**
+     * How far an account has come with a witness.
+     *
+     * @param anchored the size of the last anchor with a receipt; 0 without one
+     * @param renewed how many entries its last renewal covers; 0 without one
+     */
+    public record Standing(long anchored, long renewed) {}
+
+    /** Begins an anchor over all blocks before the one with this call; answers with its size. */
+    public record Cut() implements Call<Long> {}
+
+    /** Adds the signed checkpoint to the sender's anchor, once. Its text must be exactly that of the anchor. */
+    public record Publish(long size, @MaxBytes(MAX_NOTE) Bytes note) implements Call<Void> {}
+
+    /** Adds a stamp over the note of the sender's anchor, later than the last for that witness; answers with its number. */
+    public record AddReceipt(long size, Stamp stamp) implements Call<Long> {}
+
+    /** Adds a stamp over the root of the first entries, more than the last for that witness; answers with its number. */
+    public record Renew(long count, Stamp stamp) implements Call<Long> {}
+
+    /** The anchor of a size. */
+    public record AnchorOf(long size) implements Query<Optional<Anchor>> {}
+
+    /** The last anchor that an account has begun. */
+    public record LastAnchorOf(AccountId by) implements Query<Optional<Anchor>> {}
+
+    /** How far an account has come with a witness. */
+    public record StandingOf(Engagement engagement) implements Query<Standing> {}
+
+    /** The number of entries in the log. */
+    public record EntryCount() implements Query<Long> {}
+
+    /** The entry with a number. */
+    public record EntryOf(long number) implements Query<Optional<Entry>> {}
+
+    /**
+     * The numbers of the first {@link #MAX_NUMBERS} receipts that cover the block at a height, the earliest anchor's first.
+     *
+     * @param after the last number of an earlier answer, to continue it
+     */
+    public record Covering(long height, Optional<Long> after) implements Query<List<Long>> {}
+
+    /** The numbers of the first {@link #MAX_NUMBERS} renewals after an entry. Those that renew more than its number cover it. */
+    public record RenewalsAfter(long number) implements Query<List<Long>> {}
+
+    /** The path from an entry to the root over the first {@code count} entries. */
+    public record PathOf(long number, long count) implements Query<LogPath> {}
+
+    /** A witness has fixed an anchor. */
+    public record Witnessed(
+            long size, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
+
+    /** A witness has renewed the first entries. */
+    public record Renewed(
+            long count, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
+
+    /** The block has an anchor already. */
+    public record AlreadyCut(long size) implements Reason {}
+
+    /** The sender has begun no anchor of that size. */
+    public record NotOwnAnchor(long size) implements Reason {}
+
+    /** The anchor has a note already. */
+    public record AlreadyPublished(long size) implements Reason {}
+
+    /** The anchor has no note yet. */
+    public record NotPublished(long size) implements Reason {}
+
+    /** The note does not consist of the anchor's checkpoint and signatures. */
+    public record WrongNote(long size) implements Reason {}
+
+    /** The anchor has {@link #MAX_RECEIPTS} receipts. */
+    public record TooManyReceipts(long size) implements Reason {}
+
+    /** The sender has added a stamp of this witness that covers as much. */
+    public record AlreadyStamped() implements Reason {}
+
+    /** A stamp lacks its kind, witness or evidence, or expires before its time. */
+    public record IncompleteStamp() implements Reason {}
+
+    /** The log has fewer entries, or the entry is not among those that are named. */
+    public record OutsideLog(long count) implements Reason {}
+
+    /** Version 1. */
+    public Anchors() {
+        super("anchors", 1);
+        labels("en", AnchorLabels.ENGLISH);
+        labels("nl", AnchorLabels.DUTCH);
+        StampLog log = new StampLog(
+                value("count", Long.class),
+                lookup("entries", Long.class, Entry.class),
+                lookup("subtrees", StampLog.Subtree.class, Hash.class),
+                table("receipts", StampLog.ReceiptPlace.class, Boolean.class),
+                table("renewals", Long.class, Boolean.class));
+        AnchorRules rules = new AnchorRules(
+                log,
+                lookup("anchors", Long.class, Anchor.class),
+                lookup("lastAnchors", AccountId.class, Long.class),
+                lookup("standings", Engagement.class, Standing.class),
+                lookup("usage", AccountId.class, AnchorRules.DayUsage.class));
+
+        call(Cut.class, (cut, context) -> rules.cut(context));
+        act(Publish.class, rules::publish);
+        call(AddReceipt.class, rules::addReceipt);
+        call(Renew.class, rules::renew);
+        query(AnchorOf.class, (of, state) -> rules.anchors().get(state, of.size()));
+        query(LastAnchorOf.class, (of, state) -> rules.lastAnchor(state, of.by()));
+        query(StandingOf.class, (of, state) -> rules.standing(state, of.engagement()));
+        query(EntryCount.class, (of, state) -> log.size(state));
+        query(EntryOf.class, (of, state) -> log.entries().get(state, of.number()));
+        query(Covering.class, log::covering);
+        query(RenewalsAfter.class, log::renewalsAfter);
+        query(PathOf.class, log::path);
+    }
+
+    /** The text of the C2SP checkpoint of a ledger's first blocks: origin, size and root, each on a line. */
+    public static String checkpointText(Hash chainId, long size, Hash root) {
+        return CheckpointText.of(chainId, size, root);
+    }
+}
