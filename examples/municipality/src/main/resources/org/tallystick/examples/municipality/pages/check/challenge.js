@@ -1,0 +1,26 @@
+// A checker's challenge is a printed code, so that a holder can scan it or type it.
+import { ensure, newCode, parseCode } from '../kit/kit.js';
+import './texts.js';
+
+/** @import { Challenge } from './format/sd-jwt.js' */
+
+const KIND = 'Q';
+
+/** A checker has no name that a holder could verify. The holder sees who asks. */
+const AUDIENCE = 'in-person';
+
+/** @returns {Challenge} its nonce is the code to show, with 90 random bits */
+export function newChallenge() {
+  return { audience: AUDIENCE, nonce: newCode(KIND) };
+}
+
+/**
+ * @param {string} code as the holder has scanned or typed it
+ * @returns {Challenge}
+ * @throws MistypedCode, or NoChallenge for a code of another kind
+ */
+export function challengeOf(code) {
+  const nonce = parseCode(code);
+  ensure(nonce.startsWith(KIND), 'NoChallenge');
+  return { audience: AUDIENCE, nonce };
+}

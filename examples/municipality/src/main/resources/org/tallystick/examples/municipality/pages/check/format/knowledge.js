@@ -1,0 +1,48 @@
+// What a checker knows: one proof file with all kinds, keys and lists at one height. It names no person.
+import { LedgerError, verifyProof } from '../../../tallystick.js';
+import { readCatalogue } from './catalogue.js';
+
+/** @import { Genesis, Trust } from '../../../tallystick.js' */
+/** @import { Catalogue } from './catalogue.js' */
+
+/**
+ * @typedef {object} Provenance
+ * @property {string} chainId
+ * @property {number} height of the block as of which it holds
+ * @property {number} time of that block, in Unix milliseconds
+ * @property {Uint8Array} checkpoint from which newer knowledge is verified
+ * @property {Uint8Array} file
+ */
+
+/** @typedef {Catalogue & Provenance} Knowledge */
+
+/**
+ * @param {Genesis} genesis
+ * @param {Uint8Array} file
+ * @param {Trust} [trust]
+ * @returns {Promise<Knowledge>}
+ * @throws {LedgerError} as `verifyProof`; BAD_PROOF also for a proof that leaves something out
+ */
+export async function readKnowledge(genesis, file, trust) {
+  const { values, height, time, checkpoint } = await verifyProof(genesis, file, trust);
+  const provenance = { chainId: genesis.chainId, height: Number(height), time: Date.parse(time), checkpoint, file };
+  return { ...readCatalogue(values), ...provenance };
+}
+
+/**
+ * Takes a file in place of earlier knowledge. It is verified from that knowledge on, so validators that had been
+ * replaced by then cannot forge it.
+ * @param {Knowledge} known
+ * @param {Genesis} genesis
+ * @param {Uint8Array} file
+ * @param {Trust} [trust] only its recoveries count
+ * @returns {Promise<Knowledge>}
+ * @throws {LedgerError} OlderKnowledge, since an older file could hide a revocation; or as `readKnowledge`
+ */
+export async function updateKnowledge(known, genesis, file, { acceptRecoveries } = {}) {
+  const offered = await readKnowledge(genesis, file, { checkpoint: known.checkpoint, acceptRecoveries });
+  if (offered.height < known.height) {
+    throw new LedgerError('OlderKnowledge', `block ${offered.height} is before block ${known.height}`);
+  }
+  return offered;
+}
