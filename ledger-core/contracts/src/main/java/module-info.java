@@ -5,6 +5,7 @@ module org.tallystick.contracts {
 
     exports org.tallystick.contracts.agreement;
     exports org.tallystick.contracts.anchors;
+    exports org.tallystick.contracts.certificate;
     exports org.tallystick.contracts.entitlement;
     exports org.tallystick.contracts.notary;
 
@@ -12,6 +13,9 @@ module org.tallystick.contracts {
             org.tallystick.core,
             org.tallystick.testkit;
     opens org.tallystick.contracts.agreement to
+            org.tallystick.core,
+            org.tallystick.testkit;
+    opens org.tallystick.contracts.certificate to
             org.tallystick.core,
             org.tallystick.testkit;
     opens org.tallystick.contracts.entitlement to

@@ -1,0 +1,45 @@
+package org.tallystick.certificates;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contracts.certificate.CertificateRecords.Definition;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The text of a certificate in one of its two forms: read, but not verified. */
+sealed interface CertificateCode permits PaperCode, WalletCode {
+    /** The most characters of a text. */
+    int MAX_LENGTH = 32_768;
+
+    static CertificateCode read(String text) throws MalformedException {
+        if (text.length() > MAX_LENGTH) {
+            throw new MalformedException("a certificate has at most " + MAX_LENGTH + " characters");
+        }
+        return text.startsWith(PaperCode.PREFIX) ? PaperCode.read(text) : WalletCode.read(text);
+    }
+
+    CertificateHeader header();
+
+    /** Whether the key has signed the header and every field that is shown. */
+    boolean isSignedBy(Bytes publicKey, Hash chainId);
+
+    /** What an issuer vouches for; empty for a form that cannot be vouched for. */
+    Optional<Hash> fingerprint(Hash chainId);
+
+    /** The shown values by name, in the order of the kind; empty if the code does not fit the kind or the key. */
+    Optional<Map<String, String>> values(Definition definition, KeyTerms terms);
+
+    /** Whether the holder has signed this challenge together with just what is shown. */
+    boolean answers(Challenge challenge, Instant now);
+
+    /** The text that hides all fields but these, without a holder's signature. */
+    String showing(Definition definition, Set<String> names) throws MalformedException;
+
+    /** The text with the holder's signature over a challenge. */
+    String answer(P256Key key, Challenge challenge, Instant now);
+}

@@ -1,0 +1,32 @@
+package org.tallystick.certificates;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.contracts.certificate.CertificateRecords.Definition;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.model.Bytes;
+
+/**
+ * What both forms of a certificate always show.
+ *
+ * @param key the number of the issuer's key
+ * @param kind the number of its kind
+ * @param index in the key's status list
+ * @param issuedAt in whole seconds
+ * @param validUntil the first second at which it is not valid
+ * @param holder the public key of the subject's phone
+ */
+record CertificateHeader(int key, int kind, int index, Instant issuedAt, Instant validUntil, Optional<Bytes> holder) {
+    /** Whether key and kind allow these times. The issuer asks this before it signs, and the checker afterwards. */
+    boolean isWithin(IssuerKey signer, Definition definition) {
+        return signer.terms().issuer().equals(definition.issuer())
+                && signer.signsAt(issuedAt)
+                && validUntil.isAfter(issuedAt)
+                && !validUntil.isAfter(latestEnd(signer, definition, issuedAt));
+    }
+
+    static Instant latestEnd(IssuerKey signer, Definition definition, Instant issuedAt) {
+        long byKind = issuedAt.getEpochSecond() + definition.longest().toSeconds();
+        return Instant.ofEpochSecond(Math.min(byKind, signer.terms().expires().getEpochSecond()));
+    }
+}

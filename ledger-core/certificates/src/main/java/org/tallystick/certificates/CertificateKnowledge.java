@@ -1,0 +1,227 @@
+package org.tallystick.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.CertificateVerdict.Shown;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.certificates.CertificateVerdict.Subject;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.certificate.CertificateRecords.Catalogue;
+import org.tallystick.contracts.certificate.CertificateRecords.Definition;
+import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+
+/**
+ * All kinds, keys and lists of a ledger at one block, with which certificates are checked offline. It is fetched whole and
+ * beforehand, so the issuer never learns which certificate is checked, or when. Immutable; any thread may use it.
+ */
+public final class CertificateKnowledge {
+    /** How far the issuer's clock may be ahead of the checker's. */
+    private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(5);
+
+    private final Hash chainId;
+    private final long height;
+    private final Instant asOf;
+    private final Catalogue catalogue;
+
+    private CertificateKnowledge(Hash chainId, long height, Instant asOf, Catalogue catalogue) {
+        this.chainId = chainId;
+        this.height = height;
+        this.asOf = asOf;
+        this.catalogue = catalogue;
+    }
+
+    /**
+     * Verifies a file from any source: the proof that {@code ledger.prove(new Certificates.Everything())} makes.
+     *
+     * @param client trusts the ledger's genesis, or better a recent checkpoint
+     * @throws MalformedException when the file proves nothing, or not all of the catalogue; the message says why
+     */
+    public static CertificateKnowledge verify(LightClient client, Bytes file) throws MalformedException {
+        VerificationResult result = client.verify(file);
+        if (result instanceof VerificationResult.Rejected rejected) {
+            throw new MalformedException(
+                    "the knowledge is not proven (" + rejected.reason() + "): " + rejected.message());
+        }
+        return of((VerificationResult.Verified) result);
+    }
+
+    /**
+     * The knowledge in a proof that is verified already, for a caller that also keeps the proof's checkpoint.
+     *
+     * @throws MalformedException when the proof is about something else, or leaves a part out
+     */
+    public static CertificateKnowledge of(VerificationResult.Verified proof) throws MalformedException {
+        try {
+            Catalogue catalogue = proof.answer(new Certificates(), new Everything());
+            BlockHeader block = proof.proof().subject();
+            return new CertificateKnowledge(
+                    block.chainId(), block.height(), Instant.ofEpochMilli(block.timestamp()), catalogue);
+        } catch (ContractRevert | LedgerException e) {
+            throw new MalformedException("the proof does not have all kinds, keys and lists of certificates", e);
+        }
+    }
+
+    /** Knowledge without a proof, for a host that has asked its own node. */
+    public static CertificateKnowledge trusting(Hash chainId, long height, Instant asOf, Catalogue catalogue) {
+        return new CertificateKnowledge(chainId, height, asOf, catalogue);
+    }
+
+    /** The height of the block that it is from. */
+    public long height() {
+        return height;
+    }
+
+    /** The time of that block. */
+    public Instant asOf() {
+        return asOf;
+    }
+
+    /** The kinds, keys and lists. */
+    public Catalogue catalogue() {
+        return catalogue;
+    }
+
+    /**
+     * The newer of the two. Always update through this: an old file is a valid proof too, and lacks the latest revocations.
+     *
+     * @throws IllegalArgumentException when they are of different ledgers
+     */
+    public CertificateKnowledge orNewer(CertificateKnowledge other) {
+        if (!chainId.equals(other.chainId)) {
+            throw new IllegalArgumentException("the knowledge is of another ledger");
+        }
+        return other.height > height ? other : this;
+    }
+
+    /** Checks a text in either form, without asking the bearer for a proof. Never throws on bad input. */
+    public CertificateVerdict check(String text, Instant now) {
+        return check(text, now, Optional.empty());
+    }
+
+    /** The same, and the bearer must have answered this challenge with the subject's key. */
+    public CertificateVerdict check(String text, Instant now, Challenge challenge) {
+        return check(text, now, Optional.of(challenge));
+    }
+
+    private CertificateVerdict check(String text, Instant clock, Optional<Challenge> challenge) {
+        CertificateCode code;
+        try {
+            code = CertificateCode.read(text);
+        } catch (MalformedException e) {
+            return rejected(Status.UNREADABLE);
+        }
+        Optional<KeyStatus> key = catalogue.key(code.header().key());
+        Optional<Kind> kind = catalogue.kind(code.header().kind());
+        if (key.isEmpty() || kind.isEmpty()) {
+            return rejected(Status.UNKNOWN);
+        }
+        return judge(code, key.get(), kind.get(), notBeforeBlock(clock), challenge);
+    }
+
+    /** A clock that is behind the ledger's is wrong, and must not revive what has ended. */
+    private Instant notBeforeBlock(Instant clock) {
+        return Instant.ofEpochSecond(Math.max(clock.getEpochSecond(), asOf.getEpochSecond()));
+    }
+
+    private CertificateVerdict judge(
+            CertificateCode code, KeyStatus lists, Kind kind, Instant now, Optional<Challenge> challenge) {
+        IssuerKey key = lists.key();
+        CertificateHeader header = code.header();
+        if (!code.isSignedBy(key.terms().publicKey(), chainId)) {
+            return rejected(Status.FORGED);
+        }
+        if (key.terms().expires().getEpochSecond() <= now.getEpochSecond()
+                || lists.statusPages().isEmpty()) {
+            return rejected(Status.EXPIRED);
+        }
+        boolean isStolen = key.stolen().isPresent(); // no date is looked at, since the thief chooses the dates
+        if (isStolen && code.fingerprint(chainId).filter(lists::isVouched).isEmpty()) {
+            return rejected(Status.KEY_STOLEN);
+        }
+        Optional<Map<String, String>> values = code.values(kind.definition(), key.terms());
+        if (values.isEmpty() || !header.isWithin(key, kind.definition())) {
+            return rejected(Status.OUTSIDE_TERMS);
+        }
+        Status status = standing(header, lists, now);
+        boolean isChallenged = status == Status.VALID && challenge.isPresent();
+        if (isChallenged && !code.answers(challenge.get(), now)) {
+            return rejected(Status.NOT_THE_HOLDER);
+        }
+        Subject subject = isChallenged
+                ? Subject.PROVEN
+                : subjectBy(kind.definition(), values.get().keySet());
+        Shown shown = new Shown(kind, header.issuedAt(), header.validUntil(), values.get(), subject, isStolen);
+        return new CertificateVerdict(status, height, asOf, Optional.of(shown));
+    }
+
+    private static Status standing(CertificateHeader header, KeyStatus lists, Instant now) {
+        if (lists.isRevoked(header.index())) {
+            return Status.REVOKED;
+        }
+        if (header.issuedAt().minus(MAX_CLOCK_LEAD).isAfter(now)) {
+            return Status.NOT_YET_VALID;
+        }
+        return header.validUntil().isAfter(now) ? Status.VALID : Status.EXPIRED;
+    }
+
+    private static Subject subjectBy(Definition definition, Set<String> shown) {
+        List<String> identifying = definition.fields().stream()
+                .filter(Field::identifies)
+                .map(Field::name)
+                .toList();
+        return !identifying.isEmpty() && shown.containsAll(identifying) ? Subject.NAMED : Subject.NOT_SHOWN;
+    }
+
+    private CertificateVerdict rejected(Status status) {
+        return new CertificateVerdict(status, height, asOf, Optional.empty());
+    }
+
+    /**
+     * Reads a Status List Token as a wallet does, to watch that an issuer's service tells wallets what the ledger says.
+     *
+     * @param token as fetched from {@code ADDRESS/status/KEY}
+     * @return whether the token has a status other than "valid" at that index
+     * @throws MalformedException when the token is not this key's list, is not signed by its issuer, has ended, or lacks the index
+     */
+    public boolean isRevokedForWallets(String token, int key, int index, Instant now) throws MalformedException {
+        Jws jws = Jws.read(token);
+        Jws.require(jws.header(), "typ", TokenStatusList.TYPE);
+        IssuerKey listed = knownKey(key);
+        IssuerKey signer = knownKey(WalletCode.keyNumber(jws));
+        if (!CertificateIssuer.maySignList(signer, listed)
+                || !jws.isSignedBy(signer.terms().publicKey())) {
+            throw new MalformedException("the status list is not signed by the issuer of key " + key);
+        }
+        Jws.require(jws.payload(), "sub", WalletCode.statusUrl(listed.terms().address(), key));
+        if (jws.payload().members().containsKey("exp") && !jws.time("exp").isAfter(notBeforeBlock(now))) {
+            throw new MalformedException("the status list has ended at " + jws.time("exp"));
+        }
+        return TokenStatusList.fromJson(Jws.member(jws.payload(), "status_list"))
+                        .statusAt(index)
+                != 0;
+    }
+
+    private IssuerKey knownKey(int number) throws MalformedException {
+        return catalogue
+                .key(number)
+                .orElseThrow(() -> new MalformedException("key " + number + " is not known"))
+                .key();
+    }
+}

@@ -1,0 +1,88 @@
+package org.tallystick.certificates;
+
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.Optional;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.params.ECDomainParameters;
+import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.params.ECPublicKeyParameters;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.math.ec.ECPoint;
+import org.bouncycastle.util.BigIntegers;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+
+/** ECDSA on P-256 with SHA-256, as JWS has it. The JDK's verifier is not used: it accepts signatures that are too short. */
+final class Es256 {
+    static final int POINT_BYTES = 33;
+    static final int SIGNATURE_BYTES = 64;
+    static final int NUMBER_BYTES = 32;
+    static final ECDomainParameters CURVE = new ECDomainParameters(CustomNamedCurves.getByName("secp256r1"));
+
+    private Es256() {}
+
+    /** Signs without random numbers (RFC 6979), so that a weak source of them cannot leak the key. */
+    static Bytes sign(BigInteger secret, Bytes message) {
+        ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
+        signer.init(true, new ECPrivateKeyParameters(secret, CURVE));
+        BigInteger[] signature = signer.generateSignature(Sha256.hash(message).toArray());
+        byte[] bytes = new byte[SIGNATURE_BYTES];
+        BigIntegers.asUnsignedByteArray(signature[0], bytes, 0, NUMBER_BYTES);
+        BigIntegers.asUnsignedByteArray(signature[1], bytes, NUMBER_BYTES, NUMBER_BYTES);
+        return Bytes.wrap(bytes);
+    }
+
+    /** False also for a key that is no point of the curve. */
+    static boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
+        Optional<ECPoint> point = point(publicKey);
+        if (point.isEmpty() || signature.size() != SIGNATURE_BYTES) {
+            return false;
+        }
+        ECDSASigner verifier = new ECDSASigner();
+        verifier.init(false, new ECPublicKeyParameters(point.get(), CURVE));
+        byte[] bytes = signature.toArray();
+        return verifier.verifySignature(
+                Sha256.hash(message).toArray(),
+                new BigInteger(1, bytes, 0, NUMBER_BYTES),
+                new BigInteger(1, bytes, NUMBER_BYTES, NUMBER_BYTES));
+    }
+
+    /** Reads a point in either form of SEC 1; empty for infinity, and for what is not on the curve. */
+    static Optional<ECPoint> point(Bytes encoded) {
+        if (encoded.size() < POINT_BYTES) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(CURVE.getCurve().decodePoint(encoded.toArray()));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A public key as a JSON Web Key. */
+    static Map<String, Object> toJwk(Bytes publicKey) {
+        ECPoint point = point(publicKey).orElseThrow();
+        String x = Jws.base64(Bytes.wrap(point.getAffineXCoord().getEncoded()));
+        String y = Jws.base64(Bytes.wrap(point.getAffineYCoord().getEncoded()));
+        return JsonText.object("kty", "EC", "crv", "P-256", "x", x, "y", y);
+    }
+
+    /** The uncompressed point of a JSON Web Key; {@link #verify} finds out whether it is on the curve. */
+    static Bytes fromJwk(JsonNode jwk) throws MalformedException {
+        Jws.require(jwk, "kty", "EC");
+        Jws.require(jwk, "crv", "P-256");
+        Bytes x = Jws.fromBase64(Jws.member(jwk, "x").text());
+        Bytes y = Jws.fromBase64(Jws.member(jwk, "y").text());
+        if (x.size() != NUMBER_BYTES || y.size() != NUMBER_BYTES) {
+            throw jwk.error("x and y have 32 bytes each");
+        }
+        return new CanonicalWriter(1 + 2 * NUMBER_BYTES).u8(4).raw(x).raw(y).toBytes();
+    }
+}

@@ -1,0 +1,50 @@
+package org.tallystick.certificates;
+
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Turns the serial numbers 0, 1, 2, … into indexes of a status list. Without the secret they look random, so an index tells
+ * neither when a certificate was issued nor how many there are; and no two serial numbers get the same one.
+ *
+ * <p>It is a Feistel network on 18 bits, which is a permutation whatever its round function is. The list has only half as many
+ * entries, so the network is applied again until the result is among them (cycle walking, Black and Rogaway 2002).
+ */
+record IndexPermutation(Bytes secret) {
+    private static final int HALF_BITS = 9;
+    private static final int HALF_MASK = (1 << HALF_BITS) - 1;
+    private static final int ROUNDS = 10;
+
+    int indexOf(int serial) {
+        if (serial < 0 || serial >= Certificates.LIST_SIZE) {
+            throw new IllegalArgumentException("a key signs the serial numbers from 0 to "
+                    + (Certificates.LIST_SIZE - 1) + ", not " + serial + "; admit a new key when they are used up");
+        }
+        int index = permute(serial);
+        while (index >= Certificates.LIST_SIZE) {
+            index = permute(index);
+        }
+        return index;
+    }
+
+    private int permute(int value) {
+        int left = value >> HALF_BITS;
+        int right = value & HALF_MASK;
+        for (int round = 0; round < ROUNDS; round++) {
+            Hash noise = Sha256.hash(
+                    new CanonicalWriter(64).raw(secret).u8(round).u16(right).toBytes());
+            int next = left ^ ((int) noise.word(0) & HALF_MASK);
+            left = right;
+            right = next;
+        }
+        return (left << HALF_BITS) | right;
+    }
+
+    @Override
+    public String toString() {
+        return "IndexPermutation";
+    }
+}

@@ -1,0 +1,114 @@
+package org.tallystick.certificates;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Bytes;
+
+/**
+ * A private key on the curve P-256, of an issuer or a holder. Wallets and phones' secure hardware know this curve, and not the
+ * ledger's Ed25519. Immutable; any thread may use it.
+ */
+public final class P256Key {
+    private static final int MIN_SEED_BYTES = 32;
+
+    /** Half again as many bytes as the curve's order has, so that the remainder has no bias that matters (FIPS 186-5, A.2.1). */
+    private static final int DERIVED_BYTES = 48;
+
+    private final Bytes seed;
+    private final BigInteger secret;
+    private final Bytes publicKey;
+
+    private P256Key(Bytes seed) {
+        this.seed = seed;
+        BigInteger range = Es256.CURVE.getN().subtract(BigInteger.ONE);
+        this.secret = new BigInteger(1, derive("signing").toArray()).mod(range).add(BigInteger.ONE);
+        this.publicKey = Bytes.wrap(new FixedPointCombMultiplier()
+                .multiply(Es256.CURVE.getG(), secret)
+                .getEncoded(true));
+    }
+
+    /**
+     * The key of a seed; the same seed gives the same key. Keep the seed as the secret.
+     *
+     * @param seed at least 32 random bytes
+     * @throws IllegalArgumentException when it is shorter
+     */
+    public static P256Key fromSeed(Bytes seed) {
+        if (seed.size() < MIN_SEED_BYTES) {
+            throw new IllegalArgumentException("a seed has at least " + MIN_SEED_BYTES + " bytes, not " + seed.size());
+        }
+        return new P256Key(seed);
+    }
+
+    /** A new random key, which lives only as long as this object. */
+    public static P256Key generate() {
+        byte[] seed = new byte[MIN_SEED_BYTES];
+        JdkProvider.random().nextBytes(seed);
+        return new P256Key(Bytes.wrap(seed));
+    }
+
+    /** The compressed point, of 33 bytes. */
+    public Bytes publicKey() {
+        return publicKey;
+    }
+
+    /** A request (PKCS #10, in DER) with which a certificate authority makes this key's X.509 certificate. */
+    public Bytes signingRequest(String name) {
+        return KeyDocuments.request(this, name);
+    }
+
+    /**
+     * This key's self-signed X.509 certificate as an authority, in DER: for a trial, or an organisation that is its own
+     * authority. A wallet accepts only the authorities that its maker has admitted.
+     */
+    public Bytes rootCertificate(String name, Instant from, Instant until) {
+        return KeyDocuments.root(this, name, from, until);
+    }
+
+    /**
+     * The same terms with a chain of one X.509 certificate, which this key signs as an authority. It names the issuer and its
+     * address, and ends when the key expires.
+     *
+     * @param name as in this key's {@link #rootCertificate}
+     * @throws IllegalArgumentException when the terms have no point of the curve, or no URL
+     */
+    public KeyTerms certify(String name, KeyTerms terms) {
+        List<X509> chain = List.of(new X509(KeyDocuments.leaf(this, name, terms)));
+        return new KeyTerms(
+                terms.issuer(),
+                terms.publicKey(),
+                terms.from(),
+                terms.until(),
+                terms.expires(),
+                terms.address(),
+                chain);
+    }
+
+    Bytes sign(Bytes message) {
+        return Es256.sign(secret, message);
+    }
+
+    /** A secret for one use, which tells nothing of those for others. */
+    Bytes derive(String use) {
+        HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
+        hkdf.init(new HKDFParameters(
+                seed.toArray(), null, Bytes.utf8("tallystick/p256 " + use).toArray()));
+        byte[] derived = new byte[DERIVED_BYTES];
+        hkdf.generateBytes(derived, 0, derived.length);
+        return Bytes.wrap(derived);
+    }
+
+    /** Has the public key only. */
+    @Override
+    public String toString() {
+        return "P256Key[" + publicKey.toHex() + "]";
+    }
+}

@@ -1,0 +1,93 @@
+package org.tallystick.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+
+/**
+ * A JWT with selective disclosure, as RFC 9901 has it, whatever its claims mean.
+ *
+ * @param token the issuer's JWT, as it was received
+ * @param jws the same, read
+ * @param disclosures as they were received, since their digests are over that text
+ * @param keyBinding the holder's JWT, if there is one
+ */
+record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyBinding) {
+    /** How far a phone's clock may be from the checker's. The nonce is what makes an answer fresh. */
+    private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(15);
+
+    private static final String KEY_BINDING = "kb+jwt";
+
+    static SdJwt read(String text) throws MalformedException {
+        List<String> parts = List.of(text.split("~", -1));
+        if (parts.size() < 2) {
+            throw new MalformedException("an SD-JWT has a ~ after its JWT and after each disclosure");
+        }
+        String last = parts.get(parts.size() - 1); // without its ~, a disclosure stands here, and is no JWT
+        Optional<Jws> keyBinding = last.isEmpty() ? Optional.empty() : Optional.of(Jws.read(last));
+        return new SdJwt(parts.get(0), Jws.read(parts.get(0)), parts.subList(1, parts.size() - 1), keyBinding);
+    }
+
+    static String digest(String text) {
+        return Jws.base64(Sha256.hash(Bytes.utf8(text)).toBytes());
+    }
+
+    static String join(String token, List<String> disclosures) {
+        return token + "~"
+                + disclosures.stream().map(disclosure -> disclosure + "~").collect(Collectors.joining());
+    }
+
+    /** The text without key binding. */
+    String presentation() {
+        return join(token, disclosures);
+    }
+
+    /** The payload with the disclosed claims in their places. */
+    Map<String, Object> claims() throws MalformedException {
+        return DisclosedClaims.of(jws.payload(), disclosures);
+    }
+
+    /** The key that the issuer has signed in plain. A disclosure cannot bring one. */
+    Optional<Bytes> holder() throws MalformedException {
+        JsonNode confirmation = jws.payload().members().get("cnf");
+        return confirmation == null ? Optional.empty() : Optional.of(Es256.fromJwk(Jws.member(confirmation, "jwk")));
+    }
+
+    /** The text with key binding. */
+    String answer(P256Key key, Challenge challenge, Instant now) {
+        Map<String, Object> payload = JsonText.object(
+                "iat", now.getEpochSecond(),
+                "aud", challenge.audience(),
+                "nonce", challenge.nonce(),
+                "sd_hash", digest(presentation()));
+        return presentation() + Jws.sign(key, KEY_BINDING, Map.of(), payload);
+    }
+
+    /** RFC 9901, section 7.3. */
+    boolean answers(Challenge challenge, Instant now) {
+        try {
+            Optional<Bytes> holder = holder();
+            if (holder.isEmpty() || keyBinding.isEmpty()) {
+                return false;
+            }
+            Jws binding = keyBinding.get();
+            Jws.require(binding.header(), "typ", KEY_BINDING);
+            Jws.require(binding.payload(), "aud", challenge.audience());
+            Jws.require(binding.payload(), "nonce", challenge.nonce());
+            Jws.require(binding.payload(), "sd_hash", digest(presentation()));
+            Duration difference = Duration.between(binding.time("iat"), now).abs();
+            return difference.compareTo(MAX_CLOCK_DIFFERENCE) <= 0 && binding.isSignedBy(holder.get());
+        } catch (MalformedException e) {
+            return false;
+        }
+    }
+}

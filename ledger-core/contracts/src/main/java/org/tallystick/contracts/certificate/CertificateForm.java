@@ -1,0 +1,121 @@
+package org.tallystick.contracts.certificate;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.certificate.CertificateRecords.Age;
+import org.tallystick.contracts.certificate.CertificateRecords.Definition;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.Flaw;
+import org.tallystick.contracts.certificate.CertificateRecords.Flawed;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
+import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.model.Bytes;
+
+/** Checks that a definition, or the terms of a key, can be used in both forms of a certificate. */
+final class CertificateForm {
+    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz";
+    private static final String DIGITS = "0123456789";
+    private static final String IN_ADDRESS = LETTERS + DIGITS + "ABCDEFGHIJKLMNOPQRSTUVWXYZ-._:/";
+
+    /** Claims of JWT and SD-JWT VC, which a field must not replace. */
+    private static final List<String> RESERVED =
+            List.of("iss", "sub", "aud", "exp", "nbf", "iat", "jti", "cnf", "vct", "status");
+
+    private static final int MAX_YEARS = 150;
+    private static final int MAX_DAYS = 36_600;
+    private static final int POINT_BYTES = 33;
+    private static final long END_OF_9999 = 253_402_300_799L;
+
+    private CertificateForm() {}
+
+    static void check(Definition definition) throws ContractRevert {
+        require(!definition.issuer().isEmpty(), Flaw.ISSUER);
+        require(isName(definition.name()), Flaw.NAME);
+        require(isReadable(definition.issuerName()) && isReadable(definition.title()), Flaw.WORDING);
+        Duration longest = definition.longest();
+        require(
+                longest.compareTo(Duration.ofMinutes(1)) >= 0 && longest.compareTo(Duration.ofDays(MAX_DAYS)) <= 0,
+                Flaw.VALIDITY);
+        require(definition.fields().size() >= 2, Flaw.FIELDS);
+        List<String> taken = new ArrayList<>(RESERVED);
+        for (Field field : definition.fields()) {
+            require(isName(field.name()) && !taken.contains(field.name()), Flaw.NAME);
+            taken.add(field.name());
+            require(isReadable(field.label()), Flaw.WORDING);
+            require(field.age().isEmpty() || isAnswer(field, definition.fields()), Flaw.AGE);
+        }
+    }
+
+    static void check(KeyTerms terms, Instant now) throws ContractRevert {
+        require(!terms.issuer().isEmpty(), Flaw.ISSUER);
+        Bytes key = terms.publicKey();
+        require(key.size() == POINT_BYTES && (key.get(0) == 2 || key.get(0) == 3), Flaw.PUBLIC_KEY);
+        require(terms.from().getEpochSecond() >= 0 && terms.from().isBefore(terms.until()), Flaw.TIMES);
+        require(now.isBefore(terms.until()) && terms.until().isBefore(terms.expires()), Flaw.TIMES);
+        require(terms.expires().getEpochSecond() <= END_OF_9999, Flaw.TIMES);
+        require(isAddress(terms.address()), Flaw.ADDRESS);
+    }
+
+    private static boolean isAnswer(Field answer, List<Field> fields) {
+        Age age = answer.age().orElseThrow();
+        boolean hasDate = false;
+        for (Field field : fields) {
+            hasDate |= field.name().equals(age.field()) && field.type() == ValueType.DATE;
+        }
+        boolean hasYears = age.years() >= 1 && age.years() <= MAX_YEARS;
+        return hasDate && hasYears && answer.type() == ValueType.YES_NO && !answer.identifies();
+    }
+
+    private static boolean isName(String name) {
+        return !name.isEmpty() && LETTERS.indexOf(name.charAt(0)) >= 0 && consistsOf(name, LETTERS + DIGITS + "_");
+    }
+
+    private static boolean isAddress(String address) {
+        boolean isSecure = address.startsWith("https://") && !address.startsWith("https:///");
+        boolean isLocal = isOnPort(address, "http://127.0.0.1:") || isOnPort(address, "http://localhost:");
+        return (isSecure || isLocal) && !address.endsWith("/") && consistsOf(address, IN_ADDRESS);
+    }
+
+    private static boolean isOnPort(String address, String host) {
+        return address.startsWith(host) && address.length() > host.length();
+    }
+
+    private static boolean consistsOf(String text, String alphabet) {
+        for (int i = 0; i < text.length(); i++) {
+            if (alphabet.indexOf(text.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isReadable(Wording wording) {
+        return isLine(wording.nl()) && isLine(wording.en());
+    }
+
+    /** A checker's sentence has these words, so they can neither break its line nor turn its direction. */
+    private static boolean isLine(String text) {
+        boolean hasWord = false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean isControl = c < ' ' || (c >= 0x7f && c <= 0x9f);
+            boolean steersLayout =
+                    (c >= 0x200b && c <= 0x200f) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x206f);
+            if (isControl || steersLayout) {
+                return false;
+            }
+            hasWord |= c != ' ';
+        }
+        return hasWord;
+    }
+
+    private static void require(boolean condition, Flaw flaw) throws ContractRevert {
+        if (!condition) {
+            throw new ContractRevert(new Flawed(flaw));
+        }
+    }
+}

@@ -1,0 +1,304 @@
+package org.tallystick.contracts.certificate;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** The records of {@link Certificates}, which inherits them: write {@code Certificates.Revoke}. */
+public abstract class CertificateRecords extends RecordContract {
+    /** The entries of a key's status list, and so the most certificates that one key can sign. */
+    public static final int LIST_SIZE = 131_072;
+
+    /** The most fields of a kind. */
+    public static final int MAX_FIELDS = 16;
+
+    /** The most fingerprints in one {@link Vouch}. */
+    public static final int MAX_VOUCHED = 250;
+
+    CertificateRecords(String id, int version) {
+        super(id, version);
+    }
+
+    /** A name for people, in Dutch and in English. */
+    public record Wording(
+            @Published @MaxBytes(80) String nl,
+            @Published @MaxBytes(80) String en) {}
+
+    /** What the value of a field looks like. */
+    public enum ValueType {
+        /** One line of at most 255 bytes. */
+        TEXT,
+        /** As in 2001-12-31. */
+        DATE,
+        /** A whole number of at most 15 digits. */
+        NUMBER,
+        /** {@code true} or {@code false}. */
+        YES_NO
+    }
+
+    /** The question whether the date in another field is at least 1 to 150 years ago on the day of issue. */
+    public record Age(@Published @MaxBytes(32) String field, int years) {}
+
+    /**
+     * A field of a kind. The holder can show or hide each by itself.
+     *
+     * @param name lower-case letters, digits and '_', beginning with a letter; no claim that JWT has reserved
+     * @param label what people read
+     * @param type of its value
+     * @param identifies whether it is one of the fields that a checker compares with an identity card
+     * @param age present for an answer that is derived at issue; the type is then {@link ValueType#YES_NO}
+     */
+    public record Field(
+            @Published @MaxBytes(32) String name,
+            Wording label,
+            ValueType type,
+            boolean identifies,
+            Optional<Age> age) {
+        /** A field whose value the issuer gives. */
+        public static Field of(String name, Wording label, ValueType type) {
+            return new Field(name, label, type, false, Optional.empty());
+        }
+
+        /** The same, for a field that names the subject. */
+        public static Field identifying(String name, Wording label, ValueType type) {
+            return new Field(name, label, type, true, Optional.empty());
+        }
+
+        /** An answer such as "18 or older", which lets the holder hide the date. */
+        public static Field atLeast(String name, Wording label, String dateField, int years) {
+            return new Field(name, label, ValueType.YES_NO, false, Optional.of(new Age(dateField, years)));
+        }
+    }
+
+    /**
+     * What the certificates of a kind say.
+     *
+     * @param issuer the organisation, as the scope of its roles
+     * @param name the same in all versions; spelled as the name of a field
+     * @param issuerName what the issuer calls itself. Only {@code issuer} is granted by the governors, so show both
+     * @param title such as "Extract from the register of residents"
+     * @param fields at least two, so that a fingerprint has 32 bytes of salt
+     * @param longest the longest validity, from a minute to 36,600 days
+     */
+    public record Definition(
+            @Published @MaxBytes(64) String issuer,
+            @Published @MaxBytes(32) String name,
+            Wording issuerName,
+            Wording title,
+            @MaxItems(MAX_FIELDS) List<Field> fields,
+            Duration longest) {}
+
+    /** One version of a kind, from 1. It never changes; a certificate names it by its number, also from 1. */
+    public record Kind(int number, int version, Definition definition) {}
+
+    /** An X.509 certificate in DER. */
+    public record X509(@MaxBytes(2048) Bytes der) {}
+
+    /**
+     * A key with which an organisation signs certificates.
+     *
+     * @param issuer the organisation, as the scope of its roles
+     * @param publicKey a compressed point of P-256
+     * @param from the first moment at which it signs
+     * @param until the last one
+     * @param expires no certificate of this key is valid from then on; after {@code until}
+     * @param address where wallets find status lists and type metadata: an HTTPS URL (HTTP on loopback) without a final '/'
+     * @param chain for wallets: the key's own certificate first, without the root. Empty if there is none
+     */
+    public record KeyTerms(
+            @Published @MaxBytes(64) String issuer,
+            @MaxBytes(33) Bytes publicKey,
+            Instant from,
+            Instant until,
+            Instant expires,
+            @Published @MaxBytes(200) String address,
+            @MaxItems(3) List<X509> chain) {}
+
+    /**
+     * An admitted key.
+     *
+     * @param number from 1
+     * @param terms as they were admitted
+     * @param signsUntil the end of the terms, or the earlier moment at which it was retired or reported stolen
+     * @param stolen when it was reported stolen
+     * @param revoked the number of bits that are set in its status list
+     * @param vouched the number of fingerprints that the issuer has vouched for
+     */
+    public record IssuerKey(
+            int number, KeyTerms terms, Instant signsUntil, Optional<Instant> stolen, int revoked, int vouched) {
+        /** Whether it may sign at a moment, in whole seconds as certificates have them. A theft is not looked at. */
+        public boolean signsAt(Instant moment) {
+            long second = moment.getEpochSecond();
+            return terms.from().getEpochSecond() <= second && second <= signsUntil.getEpochSecond();
+        }
+    }
+
+    /** How many kinds and keys exist, and when that was last confirmed. Keys that had expired by then have no lists. */
+    public record Head(int kinds, int keys, Instant at) {}
+
+    /** A page of a key's status list or vouchers, from 0. */
+    public record PageId(int key, int page) {}
+
+    /** Fingerprints of certificates that stay good although their key was stolen. */
+    public record Vouchers(List<Hash> fingerprints) {}
+
+    /** The name that the versions of a kind share. */
+    public record KindName(
+            @Published @MaxBytes(64) String issuer,
+            @Published @MaxBytes(32) String name) {}
+
+    /** A public key, as the key of a table. */
+    public record Point(@MaxBytes(33) Bytes publicKey) {}
+
+    /** An account in one role, whose use of the role's amount is counted. */
+    public record Mandate(
+            AccountId account, @Published @MaxBytes(16) String role) {}
+
+    /**
+     * A key with its lists. Both are empty, and say nothing, once the key has expired.
+     *
+     * @param key as it is now
+     * @param statusPages {@link #LIST_SIZE} bits in a row, the lowest of each byte first
+     * @param vouchers in pages
+     */
+    public record KeyStatus(IssuerKey key, List<Bytes> statusPages, List<Vouchers> vouchers) {
+        /** Whether an index, from 0 and below {@link #LIST_SIZE}, is revoked. Not for a key without lists. */
+        public boolean isRevoked(int index) {
+            Bytes page = statusPages.get(index / CertificateTables.PAGE_BITS);
+            return (page.get(index % CertificateTables.PAGE_BITS / 8) & (1 << (index % 8))) != 0;
+        }
+
+        /** Whether the issuer has vouched for a certificate. */
+        public boolean isVouched(Hash fingerprint) {
+            for (Vouchers page : vouchers) {
+                if (page.fingerprints().contains(fingerprint)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** All that a checker needs: the kinds and the keys, each in the order of their numbers. */
+    public record Catalogue(List<Kind> kinds, List<KeyStatus> keys) {
+        /** The kind with a number. */
+        public Optional<Kind> kind(int number) {
+            return number < 1 || number > kinds.size() ? Optional.empty() : Optional.of(kinds.get(number - 1));
+        }
+
+        /** The key with a number. */
+        public Optional<KeyStatus> key(int number) {
+            return number < 1 || number > keys.size() ? Optional.empty() : Optional.of(keys.get(number - 1));
+        }
+    }
+
+    /** An order defines a kind, or its next version; answers with the number. Earlier certificates stay as they are. */
+    public record Define(Definition definition) implements Call<Integer> {}
+
+    /** An order admits a key that was never admitted before; answers with its number. */
+    public record AdmitKey(KeyTerms terms) implements Call<Integer> {}
+
+    /** The key signs nothing from now on. What it has signed stays valid. */
+    public record RetireKey(int key) implements Call<Void> {}
+
+    /** Voids all that a key has signed, whatever the date on it, for good. See {@link Vouch}. */
+    public record ReportStolen(int key) implements Call<Void> {}
+
+    /** An order keeps certificates of a stolen key good. Take the fingerprints from the issuer's own files only. */
+    public record Vouch(int key, @MaxItems(MAX_VOUCHED) List<Hash> fingerprints) implements Call<Void> {}
+
+    /** Revokes a certificate for good. A second time changes nothing. */
+    public record Revoke(int key, int index) implements Call<Void> {}
+
+    /** Any account makes a block, so that knowledge of an idle ledger has a recent time, and loses expired lists. */
+    public record Refresh() implements Call<Void> {}
+
+    /** The catalogue. The proof of this query is a checker's knowledge. */
+    public record Everything() implements Query<Catalogue> {}
+
+    /** The kind with a number. */
+    public record KindOf(int kind) implements Query<Optional<Kind>> {}
+
+    /** The newest version of a kind. */
+    public record LatestOf(KindName name) implements Query<Optional<Kind>> {}
+
+    /** The key with a number. */
+    public record KeyOf(int key) implements Query<Optional<IssuerKey>> {}
+
+    /** The number under which a public key was admitted. */
+    public record NumberOf(Point point) implements Query<Optional<Integer>> {}
+
+    /** A kind, or a version of one, was defined. */
+    public record Defined(int kind, KindName name, int version) implements Event {}
+
+    /** A key was admitted. */
+    public record KeyAdmitted(
+            int key, @Published @MaxBytes(64) String issuer) implements Event {}
+
+    /** A key was retired. */
+    public record KeyRetired(int key) implements Event {}
+
+    /** A key was reported stolen. */
+    public record KeyStolen(int key) implements Event {}
+
+    /** The issuer has vouched for a number of certificates. */
+    public record Vouched(int key, int count) implements Event {}
+
+    /** A certificate was revoked. */
+    public record Revoked(int key, int index) implements Event {}
+
+    /** What is wrong with a definition or the terms of a key. */
+    public enum Flaw {
+        /** The issuer is empty. */
+        ISSUER,
+        /** A name is misspelled, reserved, or used twice. */
+        NAME,
+        /** A wording is empty, or has a control character. */
+        WORDING,
+        /** There are fewer than two fields. */
+        FIELDS,
+        /** An answer has no date field, a wrong number of years or type, or is said to identify. */
+        AGE,
+        /** The longest validity is out of bounds. */
+        VALIDITY,
+        /** The public key is no compressed point. */
+        PUBLIC_KEY,
+        /** The times are out of order, over, or after the year 9999. */
+        TIMES,
+        /** The address is no plain HTTPS URL. */
+        ADDRESS
+    }
+
+    /** A definition, or the terms of a key, cannot be used. */
+    public record Flawed(Flaw flaw) implements Reason {}
+
+    /** No key has this number. */
+    public record NoKey(int key) implements Reason {}
+
+    /** The public key was admitted before, under this number. */
+    public record KnownKey(int key) implements Reason {}
+
+    /** The key has expired, and with it all its certificates. */
+    public record KeyExpired(int key) implements Reason {}
+
+    /** Only certificates of a stolen key are vouched for. */
+    public record NotStolen(int key) implements Reason {}
+
+    /** The index is outside the status list. */
+    public record NoIndex(int index) implements Reason {}
+
+    /** The catalogue would no longer fit in one proof. Keys that expire make room. */
+    public record CatalogueFull() implements Reason {}
+}

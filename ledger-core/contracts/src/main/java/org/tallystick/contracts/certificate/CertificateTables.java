@@ -1,0 +1,121 @@
+package org.tallystick.contracts.certificate;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contracts.certificate.CertificateRecords.Catalogue;
+import org.tallystick.contracts.certificate.CertificateRecords.Head;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.contracts.certificate.CertificateRecords.KindName;
+import org.tallystick.contracts.certificate.CertificateRecords.Mandate;
+import org.tallystick.contracts.certificate.CertificateRecords.PageId;
+import org.tallystick.contracts.certificate.CertificateRecords.Point;
+import org.tallystick.contracts.certificate.CertificateRecords.Vouchers;
+import org.tallystick.model.Bytes;
+
+/**
+ * The state of {@link Certificates}. Counts say which entries exist, so a proof of the catalogue cannot leave one out.
+ *
+ * @param head the number of kinds and of keys
+ * @param kinds by their numbers
+ * @param keys by their numbers
+ * @param statusPages the pages in which a bit is set
+ * @param vouchers all pages of a key but its last are full
+ * @param latest the number of each kind's newest version
+ * @param numbers of every public key that was ever admitted
+ * @param mandates what each account has used of each role's amount
+ */
+record CertificateTables(
+        StateValue<Head> head,
+        StateMap<Integer, Kind> kinds,
+        StateMap<Integer, IssuerKey> keys,
+        StateMap<PageId, Bytes> statusPages,
+        StateMap<PageId, Vouchers> vouchers,
+        StateMap<KindName, Integer> latest,
+        StateMap<Point, Integer> numbers,
+        StateMap<Mandate, Long> mandates) {
+    static final int PAGE_BYTES = 4_096;
+    static final int PAGE_BITS = PAGE_BYTES * 8;
+    static final int STATUS_PAGES = CertificateRecords.LIST_SIZE / PAGE_BITS;
+    static final int VOUCHERS_A_PAGE = 1_000;
+
+    /** The claims that one proof can have. */
+    private static final int MAX_CLAIMS = 1_000;
+
+    /** Keeps the knowledge small enough for a phone: vouchers add at most 4.8 MB. */
+    private static final int MAX_VOUCHER_PAGES = 150;
+
+    Head counts(StateReader state) {
+        return head.get(state).orElse(new Head(0, 0, Instant.EPOCH));
+    }
+
+    /** Counts new kinds and keys, and confirms the head as of this block. */
+    void count(CallContext context, int newKinds, int newKeys) {
+        Head old = counts(context);
+        head.set(context, new Head(old.kinds() + newKinds, old.keys() + newKeys, context.timestamp()));
+    }
+
+    Optional<Kind> latestKind(StateReader state, KindName name) {
+        return latest.get(state, name).flatMap(number -> kinds.get(state, number));
+    }
+
+    Bytes statusPage(StateReader state, PageId id) {
+        return statusPages.get(state, id).orElse(Bytes.copyOf(new byte[PAGE_BYTES]));
+    }
+
+    static int voucherPages(int vouched) {
+        return (vouched + VOUCHERS_A_PAGE - 1) / VOUCHERS_A_PAGE;
+    }
+
+    Catalogue catalogue(StateReader state) {
+        Head counts = counts(state);
+        List<Kind> allKinds = new ArrayList<>();
+        for (int number = 1; number <= counts.kinds(); number++) {
+            allKinds.add(kinds.get(state, number).orElseThrow());
+        }
+        List<KeyStatus> allKeys = new ArrayList<>();
+        for (int number = 1; number <= counts.keys(); number++) {
+            IssuerKey key = keys.get(state, number).orElseThrow();
+            allKeys.add(hasLists(key, counts) ? withLists(state, key) : new KeyStatus(key, List.of(), List.of()));
+        }
+        return new Catalogue(allKinds, allKeys);
+    }
+
+    private KeyStatus withLists(StateReader state, IssuerKey key) {
+        List<Bytes> list = new ArrayList<>();
+        for (int page = 0; page < STATUS_PAGES; page++) {
+            list.add(statusPage(state, new PageId(key.number(), page)));
+        }
+        List<Vouchers> pages = new ArrayList<>();
+        for (int page = 0; page < voucherPages(key.vouched()); page++) {
+            pages.add(vouchers.get(state, new PageId(key.number(), page)).orElseThrow());
+        }
+        return new KeyStatus(key, list, pages);
+    }
+
+    /** Whether one proof can hold what {@link #catalogue} reads. Status pages count from the start: revoking needs no room. */
+    boolean fitsOneProof(StateReader state) {
+        Head counts = counts(state);
+        int claims = 1 + counts.kinds() + counts.keys();
+        int pagesOfVouchers = 0;
+        for (int number = 1; number <= counts.keys(); number++) {
+            IssuerKey key = keys.get(state, number).orElseThrow();
+            if (hasLists(key, counts)) {
+                claims += STATUS_PAGES;
+                pagesOfVouchers += voucherPages(key.vouched());
+            }
+        }
+        return claims + pagesOfVouchers <= MAX_CLAIMS && pagesOfVouchers <= MAX_VOUCHER_PAGES;
+    }
+
+    private static boolean hasLists(IssuerKey key, Head counts) {
+        return key.terms().expires().isAfter(counts.at());
+    }
+}

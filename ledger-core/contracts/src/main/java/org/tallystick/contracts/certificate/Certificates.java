@@ -1,0 +1,50 @@
+package org.tallystick.contracts.certificate;
+
+import org.tallystick.model.Bytes;
+
+/**
+ * What a stranger needs to check a certificate: its kind, the issuer's key with the times in which it signs, and a list of
+ * revoked indexes. Issuing is no transaction, so the ledger does not know which certificates exist, or for whom.
+ *
+ * <p>The records stand in {@link CertificateRecords}. The name of the issuing organisation is the scope of two roles, whose
+ * amounts bound all that one account ever does with them. Stateless, and safe for use by several threads.
+ */
+public final class Certificates extends CertificateRecords {
+    /**
+     * The role that can make certificates valid: it defines kinds, admits keys and vouches. It counts only in an order that two
+     * have approved. Each kind, key and page of vouchers uses 1 of its amount. It can do all that a revoker can, without bound.
+     */
+    public static final String CERTIFIER = "certifier";
+
+    /** The role that can only make certificates invalid, and acts alone. Each revocation uses 1 of its amount. */
+    public static final String REVOKER = "revoker";
+
+    /** Version 1. */
+    public Certificates() {
+        super("certificates", 1);
+        labels("en", CertificateLabels.ENGLISH);
+        labels("nl", CertificateLabels.DUTCH);
+        CertificateTables tables = new CertificateTables( // the order of the tables is part of the encoding
+                value("head", Head.class),
+                lookup("kinds", Integer.class, Kind.class),
+                lookup("keys", Integer.class, IssuerKey.class),
+                lookup("statusPages", PageId.class, Bytes.class),
+                lookup("vouchers", PageId.class, Vouchers.class),
+                lookup("latest", KindName.class, Integer.class),
+                lookup("numbers", Point.class, Integer.class),
+                lookup("mandates", Mandate.class, Long.class));
+        CertificateRules rules = new CertificateRules(tables);
+        call(Define.class, rules::define);
+        call(AdmitKey.class, rules::admit);
+        act(RetireKey.class, rules::retire);
+        act(ReportStolen.class, rules::reportStolen);
+        act(Vouch.class, rules::vouch);
+        act(Revoke.class, rules::revoke);
+        act(Refresh.class, (refresh, context) -> tables.count(context, 0, 0));
+        query(Everything.class, (everything, state) -> tables.catalogue(state));
+        query(KindOf.class, (of, state) -> tables.kinds().get(state, of.kind()));
+        query(LatestOf.class, (of, state) -> tables.latestKind(state, of.name()));
+        query(KeyOf.class, (of, state) -> tables.keys().get(state, of.key()));
+        query(NumberOf.class, (of, state) -> tables.numbers().get(state, of.point()));
+    }
+}
