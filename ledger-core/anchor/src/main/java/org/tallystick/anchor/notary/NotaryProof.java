@@ -129,12 +129,12 @@ public final class NotaryProof {
     }
 
     /**
-     * The statement that the signer signs.
+     * The statement that the signer of a root signs. Its number follows from the root, so no counter is needed.
      *
      * @param follows the root of the earlier version, which the same account has signed
      */
-    public Ownership ownership(Optional<Hash> follows, Instant validUntil) {
-        return new Ownership(root(), follows, root().word(0) >>> 1, validUntil, Optional.empty());
+    public static Ownership ownership(Hash root, Optional<Hash> follows, Instant validUntil) {
+        return new Ownership(root, follows, root.word(0) >>> 1, validUntil, Optional.empty());
     }
 
     /** What a node must prove. Any node can, at any later time: the entry is part of the state. */

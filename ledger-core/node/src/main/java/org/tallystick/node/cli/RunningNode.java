@@ -41,6 +41,11 @@ record RunningNode(Ledger ledger, NodeSettings settings) {
                     : node.ledger().account(signer(node));
         }
 
+        /** The same options for another command line. */
+        List<String> words() {
+            return key == null ? List.of() : List.of("--key", key.toString());
+        }
+
         Signer signer(RunningNode node) {
             return key == null
                     ? node.settings().account()

@@ -60,6 +60,9 @@ import picocli.CommandLine.ScopeType;
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
+            NotaryCommands.Notarize.class,
+            NotaryCommands.Derive.class,
+            NotaryAtNode.class,
             ProposeCommand.class,
             VoteCommand.class,
             CodeCommands.CheckJar.class,
@@ -292,17 +295,22 @@ public final class Tallystick {
     List<LedgerSettings> ledgerSettings(String... command) throws IOException, InterruptedException {
         List<String> words = Stream.concat(Stream.of(ASK_SETTINGS, "--json"), Stream.of(command))
                 .toList();
+        try {
+            return LedgerSettings.parse(askNode(words));
+        } catch (MalformedException e) {
+            throw Exit.FAILED.because("the settings on the ledger cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** Has the running node carry out a command line, and returns its output; its failure is thrown here. */
+    String askNode(List<String> words) throws IOException, InterruptedException {
         StringWriter answer = new StringWriter();
         StringWriter problem = new StringWriter();
         int code = ControlSocket.send(settings(), Duration.ZERO, files, words, answer, problem);
         if (code != Exit.OK.ordinal()) {
             throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
         }
-        try {
-            return LedgerSettings.parse(answer.toString());
-        } catch (MalformedException e) {
-            throw Exit.FAILED.because("the settings on the ledger cannot be read: " + e.getMessage());
-        }
+        return answer.toString();
     }
 
     private static boolean asksForHelp(CommandLine.ParseResult parsed) {

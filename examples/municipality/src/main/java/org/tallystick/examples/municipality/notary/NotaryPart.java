@@ -1,12 +1,107 @@
 package org.tallystick.examples.municipality.notary;
 
+import static org.tallystick.application.Operation.require;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.notary.NotaryProof;
+import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.notary.Notary;
+import org.tallystick.contracts.notary.Notary.Notarization;
+import org.tallystick.contracts.notary.Notary.NotarizationOf;
+import org.tallystick.contracts.notary.Notary.Ownership;
+import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
-/** The notary: proof that documents existed. */
+/**
+ * The notary: the service relays roots for any visitor, and hands out the ledger's proofs. It sees no name, hash or salt of a
+ * file, and stores nothing. Entries stay in the state for good and the town pays for them, so a day has a limit.
+ */
 public final class NotaryPart {
-    private NotaryPart() {}
+    /** The most roots that the service sends in a day. */
+    static final int ROOTS_A_DAY = 2_000;
 
-    /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    /** Records a root without a signer. Harmless to repeat. */
+    public record RecordRoot(Hash root) implements Operation.Write<Notarization> {}
+
+    /** Records a root with its owner's signature. Harmless to repeat. */
+    public record RecordSignedRoot(Signed<Ownership> signed) implements Operation.Write<Notarization> {}
+
+    /** Asks for the ledger's proof of an entry, as of the last block. */
+    public record ProveRoot(Hash root, Optional<AccountId> signer) implements Operation.Read<Bytes> {}
+
+    private final Organisation organisation;
+    private final Kit kit;
+    private final DailyAllowance allowance;
+
+    private NotaryPart(Organisation organisation, int rootsADay) {
+        this.organisation = organisation;
+        this.kit = organisation.kit();
+        this.allowance = new DailyAllowance(rootsADay);
+    }
+
+    /** Registers the operations of this package. */
+    public static void install(Organisation organisation, Definition application) {
+        install(organisation, application, ROOTS_A_DAY);
+    }
+
+    static void install(Organisation organisation, Definition application, int rootsADay) {
+        NotaryPart part = new NotaryPart(organisation, rootsADay);
+        application.write(RecordRoot.class, Access.ANYONE, part::record);
+        application.write(RecordSignedRoot.class, Access.ANYONE, part::recordSigned);
+        application.read(ProveRoot.class, Access.ANYONE, (asked, request) -> part.prove(asked));
+        application.warnings(part::warnings);
+    }
+
+    private Notarization record(RecordRoot asked, Clerk clerk) {
+        return entry(asked.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(asked.root()), clerk));
+    }
+
+    /** Checks first what the contract would revert, since a reverted call costs the town too. */
+    private Notarization recordSigned(RecordSignedRoot asked, Clerk clerk) {
+        require(kit.isSigned(asked.signed(), Notary.NotarizeSigned.class), "WrongSignature");
+        Ownership ownership = asked.signed().statement();
+        Optional<AccountId> signer = Optional.of(asked.signed().signer());
+        Optional<Notarization> known = entry(ownership.root(), signer);
+        if (known.isPresent()) {
+            require(known.get().follows().equals(ownership.follows()), "RecordedOtherwise");
+            return known.get();
+        }
+        ownership.follows().ifPresent(earlier -> require(entry(earlier, signer).isPresent(), "NoEarlierVersion"));
+        return send(new Notary.NotarizeSigned(asked.signed()), clerk);
+    }
+
+    private Notarization send(Call<Notarization> call, Clerk clerk) {
+        require(allowance.take(organisation.today()), "NotaryFullToday");
+        return clerk.call(call);
+    }
+
+    private Bytes prove(ProveRoot asked) {
+        require(entry(asked.root(), asked.signer()).isPresent(), "NotNotarized");
+        return kit.ledger()
+                .prove(NotaryProof.requestFor(new SignedRoot(asked.root(), asked.signer())))
+                .join()
+                .resultOrThrow()
+                .toBytes();
+    }
+
+    private Optional<Notarization> entry(Hash root, Optional<AccountId> signer) {
+        return kit.query(new NotarizationOf(new SignedRoot(root, signer)));
+    }
+
+    private List<String> warnings() {
+        return allowance.isUsedUp(organisation.today())
+                ? List.of(
+                        "the notary has reached its limit for today, and turns visitors away; look for a flood at the proxy")
+                : List.of();
+    }
 }

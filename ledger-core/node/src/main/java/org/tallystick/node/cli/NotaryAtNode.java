@@ -1,0 +1,166 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.notary.NotaryProof;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contracts.notary.Notary;
+import org.tallystick.contracts.notary.Notary.Ownership;
+import org.tallystick.contracts.notary.Notary.SignedRoot;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The steps of {@link NotaryCommands} that need the ledger. Each answers in hexadecimal. */
+@Command(name = NotaryAtNode.NAME, hidden = true, description = "A step of notarize or notary-proof.")
+final class NotaryAtNode implements Remote {
+    static final String NAME = "notary-step";
+
+    private static final String ANSWER = "answer";
+    private static final Duration STATEMENT_LIFE = Duration.ofMinutes(10);
+
+    enum Step {
+        ACCOUNT,
+        RECORD,
+        PROVE,
+        ANCHOR
+    }
+
+    @CommandLine.Mixin
+    private RunningNode.Signing signing;
+
+    @Parameters(paramLabel = "STEP", description = "What to do.")
+    private Step step;
+
+    @Option(names = "--root", description = "Of the entry.")
+    private Hash root;
+
+    @Option(names = "--signer", description = "Of the entry.")
+    private Optional<Hash> signer = Optional.empty();
+
+    @Option(names = "--follows", description = "The earlier root.")
+    private Optional<Hash> follows = Optional.empty();
+
+    @Option(names = "--proof", description = "The ledger's proof that gets an anchor.")
+    private String proof;
+
+    private final ContractCodec codec = new Notary().codec();
+
+    /**
+     * Has the running node take the steps.
+     *
+     * @param signing the options that say who signs
+     */
+    record Remotely(Tallystick program, List<String> signing) {
+        AccountId account() throws IOException, InterruptedException, MalformedException {
+            return AccountId.fromHex(ask(Step.ACCOUNT, List.of()));
+        }
+
+        /** Returns the ledger's proof. */
+        Bytes record(SignedRoot key, Optional<Hash> earlier)
+                throws IOException, InterruptedException, MalformedException {
+            List<String> options = options(key);
+            earlier.ifPresent(hash -> options.add("--follows=" + hash.toHex()));
+            return Bytes.fromHex(ask(Step.RECORD, options));
+        }
+
+        Bytes prove(SignedRoot key) throws IOException, InterruptedException, MalformedException {
+            return Bytes.fromHex(ask(Step.PROVE, options(key)));
+        }
+
+        NotaryProof withAnchor(NotaryProof plain) throws IOException, InterruptedException, MalformedException {
+            String answer =
+                    ask(Step.ANCHOR, List.of("--proof=" + plain.ledgerProof().toHex()));
+            return plain.withLedgerProof(Bytes.fromHex(answer));
+        }
+
+        private static List<String> options(SignedRoot key) {
+            List<String> options =
+                    new ArrayList<>(List.of("--root=" + key.root().toHex()));
+            key.signer()
+                    .ifPresent(
+                            account -> options.add("--signer=" + account.hash().toHex()));
+            return options;
+        }
+
+        private String ask(Step step, List<String> options)
+                throws IOException, InterruptedException, MalformedException {
+            List<String> words = new ArrayList<>(List.of("--json", NAME, step.name()));
+            words.addAll(signing);
+            words.addAll(options);
+            return JsonText.parse(program.askNode(words)).members().get(ANSWER).text();
+        }
+    }
+
+    @Override
+    public Reply run(RunningNode node) throws MalformedException {
+        if (!node.ledger().state().schemas().containsKey(codec.id().name())) {
+            throw Exit.CONTRACTS.because("this ledger has no notary; a governor releases it with: tallystick propose"
+                    + " release " + jarOfContracts() + " --only Notary");
+        }
+        Bytes answer = switch (step) {
+            case ACCOUNT -> signing.at(node).id().hash().toBytes();
+            case RECORD -> record(node);
+            case PROVE -> prove(node.ledger());
+            case ANCHOR -> Bytes.fromHex(proof);
+        };
+        return Reply.ok(answer.toHex()).with(ANSWER, answer.toHex());
+    }
+
+    private static String jarOfContracts() {
+        return Optional.ofNullable(Notary.class.getProtectionDomain().getCodeSource())
+                .map(source -> source.getLocation().getPath())
+                .filter(path -> path.endsWith(".jar"))
+                .orElse("tallystick-contracts.jar");
+    }
+
+    private Bytes record(RunningNode node) throws MalformedException {
+        Ledger ledger = node.ledger();
+        AccountClient sender = signing.at(node);
+        Call<?> call = new Notary.Notarize(root);
+        if (signer.isPresent()) {
+            Ownership ownership =
+                    NotaryProof.ownership(root, follows, ledger.now().plus(STATEMENT_LIFE));
+            call = new Notary.NotarizeSigned(
+                    codec.sign(ledger.chainId(), ownership, sender.id(), signing.signer(node)));
+        }
+        Outcome outcome = sender.call(codec.id(), codec.encode(call))
+                .join()
+                .receiptOrThrow()
+                .outcome();
+        if (outcome instanceof Outcome.Reverted why) {
+            throw node.reverted(why);
+        }
+        return prove(ledger);
+    }
+
+    private Bytes prove(Ledger ledger) {
+        SignedRoot key = new SignedRoot(root, signer.map(AccountId::new));
+        Proof made = ledger.prove(NotaryProof.requestFor(key)).join().resultOrThrow();
+        boolean isRecorded = made.claims().stream()
+                .anyMatch(claim -> claim instanceof Claim.Held held
+                        && held.space().equals(codec.id().name())
+                        && held.value().isPresent());
+        if (!isRecorded) {
+            throw Exit.REJECTED.because("this ledger has not recorded these files; notarize them again");
+        }
+        return made.toBytes();
+    }
+}

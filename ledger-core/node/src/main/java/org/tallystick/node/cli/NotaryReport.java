@@ -1,0 +1,80 @@
+package org.tallystick.node.cli;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.notary.NotarizedFile;
+import org.tallystick.anchor.notary.NotaryVerdict;
+import org.tallystick.contracts.notary.Notary.Notarization;
+import org.tallystick.model.SafeText;
+
+/**
+ * What {@code check-proof} says of a notary's proof.
+ *
+ * @param given the files that the reader has named
+ */
+record NotaryReport(NotaryVerdict.Proven proven, List<NotarizedFile> given) {
+    /** The last line of the report. Only a file that was compared gives the exit code 0. */
+    enum Conclusion {
+        EXISTED(0),
+        DIFFERS(1),
+        NOT_COMPARED(4);
+
+        final int exitCode;
+
+        Conclusion(int exitCode) {
+            this.exitCode = exitCode;
+        }
+    }
+
+    Conclusion conclusion() {
+        if (given.isEmpty()) {
+            return Conclusion.NOT_COMPARED;
+        }
+        return given.stream().allMatch(file -> proven.find(file).isPresent()) ? Conclusion.EXISTED : Conclusion.DIFFERS;
+    }
+
+    String lastLine() {
+        return switch (conclusion()) {
+            case EXISTED ->
+                "Verdict: each file that you named EXISTED at " + proven.entry().time() + ", and is unchanged.";
+            case DIFFERS -> "Verdict: a file that you named is NOT PROVEN.";
+            case NOT_COMPARED ->
+                "Verdict: the proof is valid, but NO FILE WAS COMPARED; name the files after the proof.";
+        };
+    }
+
+    List<String> lines() {
+        Notarization entry = proven.entry();
+        List<String> lines = new ArrayList<>();
+        lines.add("The notary recorded the root " + proven.key().root().toHex() + " at " + entry.time() + ", in block "
+                + entry.height() + ".");
+        lines.add(proven.key()
+                .signer()
+                .map(account -> "The account " + account.hash().toHex() + " signed it.")
+                .orElse("It names no signer."));
+        entry.follows()
+                .ifPresent(earlier -> lines.add("It is version " + entry.version() + ", and follows the root "
+                        + earlier.toHex() + " of the same signer."));
+        if (given.isEmpty()) {
+            proven.files().stream()
+                    .sorted(Comparator.comparing(NotarizedFile::name))
+                    .forEach(file -> lines.add("It covers " + SafeText.quote(file.name()) + ": " + file.size()
+                            + " bytes, SHA-256 " + file.digest().toHex() + "."));
+        }
+        given.forEach(file -> lines.add(SafeText.quote(file.name()) + comparison(file)));
+        return lines;
+    }
+
+    private String comparison(NotarizedFile file) {
+        Optional<NotarizedFile> found = proven.find(file);
+        if (found.isEmpty()) {
+            return " is NOT in the proof: it was changed, or is another file.";
+        }
+        return found.get().equals(file)
+                ? " is in the proof."
+                : " is in the proof, under the name "
+                        + SafeText.quote(found.get().name()) + ".";
+    }
+}
