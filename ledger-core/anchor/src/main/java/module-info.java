@@ -2,6 +2,7 @@
 module org.tallystick.anchor {
     requires transitive org.tallystick.contracts;
     requires transitive org.tallystick.core;
+    requires static jdk.httpserver; // only for the made-up authority
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;
     requires org.bouncycastle.util;

@@ -1,0 +1,115 @@
+package org.tallystick.anchor;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.anchor.internal.witness.AuthorityCertificates;
+import org.tallystick.anchor.internal.witness.EthereumNode;
+import org.tallystick.anchor.internal.witness.EthereumReceipt;
+import org.tallystick.anchor.internal.witness.StampVerifier;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+
+/**
+ * The witnesses that a verifier believes, and the check of their receipts. Trust comes from the verifier alone: a
+ * certificate in a receipt adds none. Immutable, and safe for several threads.
+ *
+ * <pre>{@code
+ * WitnessTrust trust = WitnessTrust.NONE.withAuthorities(Files.readString(roots)).withEthereum(ownNode);
+ * }</pre>
+ */
+public final class WitnessTrust {
+    /** The kind of a time-stamp authority. Its evidence is a TimeStampToken with its certificates. */
+    public static final String RFC_3161 = "rfc3161";
+
+    /** The kind of an Ethereum chain. Its evidence names chain, block and transaction. */
+    public static final String ETHEREUM = "ethereum";
+
+    /** Believes no witness. */
+    public static final WitnessTrust NONE = new WitnessTrust(AuthorityCertificates.NONE, List.of());
+
+    private final AuthorityCertificates authorities;
+    private final List<EthereumNode> nodes;
+
+    /** The result of checking a receipt. */
+    public sealed interface Finding {
+        /** The finding as one line of English. */
+        String describe();
+    }
+
+    /**
+     * A trusted witness has seen the digest.
+     *
+     * @param witness the name in the authority's certificate, or the chain and block
+     * @param time the digest existed no later than this; for a stamp, its time plus its stated accuracy
+     * @param validUntil when the first certificate of a stamp's chain ends; after that it needs a renewal made before
+     */
+    public record Confirmed(String witness, Instant time, Optional<Instant> validUntil) implements Finding {
+        @Override
+        public String describe() {
+            return "existed no later than " + time + ", witnessed by " + witness;
+        }
+    }
+
+    /** The receipt may be right or wrong: its witness is not trusted, or cannot be asked. It proves nothing. */
+    public record Unchecked(String reason) implements Finding {
+        @Override
+        public String describe() {
+            return reason;
+        }
+    }
+
+    /** The receipt is damaged, forged, or for other data. */
+    public record Refuted(String reason) implements Finding {
+        @Override
+        public String describe() {
+            return reason;
+        }
+    }
+
+    private WitnessTrust(AuthorityCertificates authorities, List<EthereumNode> nodes) {
+        this.authorities = authorities;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Also believes the time-stamp authorities under the certificates of a PEM text: roots, whole chains, or the
+     * authorities' own certificates.
+     *
+     * @throws IllegalArgumentException when the text has no certificate, or a damaged one
+     */
+    public WitnessTrust withAuthorities(String pem) {
+        return new WitnessTrust(authorities.with(pem), nodes);
+    }
+
+    /**
+     * Also believes what an Ethereum node says about its own chain. The node learns which anchors are checked.
+     *
+     * @throws IllegalArgumentException when the address is not of the scheme https or http
+     */
+    public WitnessTrust withEthereum(URI node) {
+        Stream<EthereumNode> more = Stream.concat(nodes.stream(), Stream.of(Witnesses.ethereumNode(node)));
+        return new WitnessTrust(authorities, more.toList());
+    }
+
+    /**
+     * Checks that a witness has fixed a SHA-256 digest. Bad evidence never makes it throw.
+     *
+     * <p>A time stamp is checked offline and as of its own time; revocation lists are not read. An Ethereum receipt takes
+     * four requests to each node, of at most 30 seconds each.
+     */
+    public Finding check(String kind, Bytes evidence, Hash digest) {
+        return switch (kind) {
+            case RFC_3161 -> new StampVerifier(authorities).check(evidence, digest);
+            case ETHEREUM -> EthereumReceipt.check(evidence, digest, nodes);
+            default -> new Unchecked("this verifier knows no witness of the kind " + SafeText.quote(kind));
+        };
+    }
+
+    AuthorityCertificates authorities() {
+        return authorities;
+    }
+}

@@ -1,0 +1,93 @@
+package org.tallystick.anchor.internal.witness;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.WitnessTrust.Confirmed;
+import org.tallystick.anchor.WitnessTrust.Finding;
+import org.tallystick.anchor.WitnessTrust.Refuted;
+import org.tallystick.anchor.WitnessTrust.Unchecked;
+import org.tallystick.anchor.internal.witness.EthereumNode.ChainBlock;
+import org.tallystick.anchor.internal.witness.EthereumNode.Tag;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Where a digest stands on an Ethereum chain. It proves nothing by itself: a node of that chain must confirm it. */
+public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Hash transaction) {
+    private static final Bytes MARK = Bytes.utf8("tallyst1");
+
+    /** The 40 bytes of data in the transaction that anchors a digest. */
+    static Bytes dataFor(Hash digest) {
+        return new CanonicalWriter(40).raw(MARK).hash(digest).toBytes();
+    }
+
+    /**
+     * What nodes say about the evidence for a digest. Nodes of other chains are passed over. One that refutes it outweighs
+     * those that confirm it.
+     */
+    public static Finding check(Bytes evidence, Hash digest, List<EthereumNode> nodes) {
+        EthereumReceipt receipt;
+        try {
+            receipt = read(evidence);
+        } catch (MalformedException e) {
+            return new Refuted(e.getMessage());
+        }
+        Finding best = new Unchecked("no node of the Ethereum chain " + receipt.chainId + " was given to ask");
+        for (EthereumNode node : nodes) {
+            Finding finding;
+            try {
+                finding = node.chainId() == receipt.chainId ? receipt.checkAt(node, digest) : best;
+            } catch (IOException e) {
+                finding = new Unchecked(e.getMessage());
+            }
+            if (finding instanceof Refuted) {
+                return finding;
+            }
+            best = best instanceof Confirmed ? best : finding;
+        }
+        return best;
+    }
+
+    static EthereumReceipt read(Bytes evidence) throws MalformedException {
+        return CanonicalReader.whole(
+                evidence,
+                "Ethereum receipt",
+                in -> new EthereumReceipt(
+                        in.u64("chain id"),
+                        in.u64("block number"),
+                        in.hash("block hash"),
+                        in.hash("transaction hash")));
+    }
+
+    Bytes toBytes() {
+        return new CanonicalWriter(80)
+                .u64(chainId)
+                .u64(blockNumber)
+                .hash(blockHash)
+                .hash(transaction)
+                .toBytes();
+    }
+
+    /** Asks a node of this chain. Finality comes first: after it, the block of that number cannot change any more. */
+    Finding checkAt(EthereumNode node, Hash digest) throws IOException {
+        if (node.block(Tag.FINALIZED).number() < blockNumber) {
+            return new Unchecked(node + " has not finalized block " + blockNumber);
+        }
+        ChainBlock block = node.block(blockNumber).orElseThrow(() -> forgotten(node));
+        int index = block.transactions().indexOf(transaction);
+        if (!block.hash().equals(blockHash) || index < 0) {
+            return new Refuted(node + " has another block " + blockNumber + ", or one without that transaction");
+        }
+        if (!node.input(blockNumber, index).orElseThrow(() -> forgotten(node)).equals(dataFor(digest))) {
+            return new Refuted("the transaction " + EthereumNode.hex(transaction.toBytes()) + " is for other data");
+        }
+        return new Confirmed("Ethereum chain " + chainId + ", block " + blockNumber, block.time(), Optional.empty());
+    }
+
+    private IOException forgotten(EthereumNode node) {
+        return new IOException(node + " no longer keeps block " + blockNumber + "; ask one with the whole history");
+    }
+}

@@ -1,0 +1,199 @@
+package org.tallystick.anchor.internal.witness;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.anchor.internal.witness.EthereumAttempts.Attempt;
+import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
+import org.tallystick.anchor.internal.witness.EthereumNode.RpcError;
+import org.tallystick.anchor.internal.witness.EthereumNode.Tag;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * An Ethereum chain as a witness: the digest is the data of a transaction that an account sends to itself.
+ *
+ * <p>A step that signs never sends. It returns the transaction as its state, and the next step sends it. Each step first
+ * looks for all stored transactions on the chain, so a lost answer, a restart and a reorganisation are one case. No decision
+ * rests on the words of an error: they differ between nodes, and "nonce too low" can mean success.
+ */
+public final class EthereumWitness implements Witness {
+    /** How long a transaction may wait before another is signed. With the fee limit this bounds what a lying node costs. */
+    static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final Duration SLOT = Duration.ofSeconds(12);
+
+    private final String name;
+    private final List<EthereumNode> nodes;
+    private final EthereumNode node;
+    private final long chainId;
+    private final EthereumKey key;
+    private final FeePolicy policy;
+    private final InstantSource clock;
+
+    /**
+     * Makes the witness without connecting.
+     *
+     * @param nodes the first takes the transactions; all must confirm a receipt
+     * @param maxCost of one transaction, in wei
+     */
+    public EthereumWitness(
+            String name,
+            List<EthereumNode> nodes,
+            long chainId,
+            EthereumKey key,
+            BigInteger maxCost,
+            InstantSource clock) {
+        this.name = name;
+        this.nodes = List.copyOf(nodes);
+        this.node = nodes.get(0);
+        this.chainId = chainId;
+        this.key = key;
+        this.policy = new FeePolicy(maxCost);
+        this.clock = clock;
+    }
+
+    @Override
+    public String kind() {
+        return WitnessTrust.ETHEREUM;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public Progress advance(Hash digest, Bytes state) throws IOException {
+        for (EthereumNode asked : nodes) {
+            long served = asked.chainId();
+            if (served != chainId) {
+                return new Progress.Failed(asked + " serves chain " + served + ", not " + chainId);
+            }
+        }
+        Optional<EthereumAttempts> stored = read(state);
+        if (stored.isEmpty()) {
+            return signWithNewNonce(digest, stored);
+        }
+        EthereumAttempts attempts = stored.get();
+        Attempt newest = attempts.newest();
+        // Asked before the receipts: if the nonce was spent by then and none of ours is found, another transaction has
+        // it.
+        boolean nonceSpent = node.nextNonce(newest.sender(), Tag.FINALIZED) > newest.nonce();
+        Optional<EthereumReceipt> receipt = find(attempts);
+        if (receipt.isPresent()) {
+            return confirm(receipt.get(), digest, attempts);
+        }
+        if (nonceSpent || newest.chainId() != chainId || !newest.sender().equals(key.address())) {
+            return isOverdue(newest) ? signWithNewNonce(digest, stored) : waitFor(attempts);
+        }
+        return send(digest, attempts);
+    }
+
+    /** Damaged state is dropped: a second transaction costs less than an anchor that never comes. */
+    private static Optional<EthereumAttempts> read(Bytes state) {
+        try {
+            return Optional.of(EthereumAttempts.read(state));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The attempt that is in a block of the node's present chain. */
+    private Optional<EthereumReceipt> find(EthereumAttempts attempts) throws IOException {
+        for (Hash hash : attempts.hashes()) {
+            Optional<Long> number = node.blockNumberOf(hash);
+            Optional<EthereumNode.ChainBlock> block = number.isPresent() ? node.block(number.get()) : Optional.empty();
+            if (block.isPresent() && block.get().transactions().contains(hash)) {
+                return Optional.of(
+                        new EthereumReceipt(chainId, number.get(), block.get().hash(), hash));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Progress confirm(EthereumReceipt receipt, Hash digest, EthereumAttempts attempts) throws IOException {
+        if (node.block(Tag.FINALIZED).number() < receipt.blockNumber()) {
+            return waitFor(attempts.mined());
+        }
+        WitnessTrust.Finding first = receipt.checkAt(node, digest);
+        if (!(first instanceof WitnessTrust.Confirmed confirmed)) {
+            return new Progress.Failed(first.describe());
+        }
+        for (EthereumNode other : nodes.subList(1, nodes.size())) {
+            WitnessTrust.Finding second = receipt.checkAt(other, digest);
+            if (!second.equals(first)) {
+                return new Progress.Failed(other + " does not confirm what the first node says: " + second.describe());
+            }
+        }
+        return new Progress.Fixed(confirmed.time(), Optional.empty(), receipt.toBytes());
+    }
+
+    /** Sends the newest attempt, which no block has, and replaces it when it has waited too long. */
+    private Progress send(Hash digest, EthereumAttempts attempts) throws IOException {
+        Attempt newest = attempts.newest();
+        Optional<String> refusal = Optional.empty();
+        try {
+            node.send(newest.transaction());
+        } catch (RpcError e) {
+            refusal = node.knows(newest.hash()) ? Optional.empty() : Optional.of(e.getMessage());
+        }
+        if (node.nextNonce(newest.sender(), Tag.LATEST) > newest.nonce()) {
+            return waitFor(attempts); // just mined, or outrun by another transaction; finality will tell
+        }
+        if (node.balance(newest.sender()).compareTo(newest.fees().maxCost()) < 0) {
+            return new Progress.Failed("the account " + EthereumNode.hex(newest.sender()) + " on chain " + chainId
+                    + " needs " + newest.fees().maxCost() + " wei; send it money");
+        }
+        if (isOverdue(newest)) {
+            return signWithHigherFees(digest, attempts);
+        }
+        if (attempts.seenInBlock()) {
+            return new Progress.Failed("chain " + chainId + " was reorganised; the transaction has been sent again");
+        }
+        return refusal.isPresent() ? new Progress.Failed(refusal.get()) : waitFor(attempts);
+    }
+
+    private Progress signWithNewNonce(Hash digest, Optional<EthereumAttempts> earlier) throws IOException {
+        long gas = node.estimateGas(key.address(), EthereumReceipt.dataFor(digest));
+        Optional<Fees> fees = policy.first(gas, node.block(Tag.LATEST).baseFee(), node.suggestedTip());
+        return sign(digest, node.nextNonce(key.address(), Tag.PENDING), fees, earlier);
+    }
+
+    private Progress signWithHigherFees(Hash digest, EthereumAttempts attempts) throws IOException {
+        Attempt stuck = attempts.newest();
+        if (node.nextNonce(key.address(), Tag.PENDING) < stuck.nonce()) {
+            // A transaction with a lower nonce has vanished, so no fee helps: this one must fill the gap.
+            return signWithNewNonce(digest, Optional.of(attempts));
+        }
+        Optional<Fees> fees = policy.raised(stuck.fees(), node.block(Tag.LATEST).baseFee(), node.suggestedTip());
+        return sign(digest, stuck.nonce(), fees, Optional.of(attempts));
+    }
+
+    private Progress sign(Hash digest, long nonce, Optional<Fees> fees, Optional<EthereumAttempts> earlier) {
+        if (fees.isEmpty()) {
+            return new Progress.Failed("a transaction on chain " + chainId + " would cost more than the limit of "
+                    + policy.maxCost() + " wei; wait for lower fees, or raise the limit");
+        }
+        Bytes transaction = key.transaction(chainId, nonce, fees.get(), EthereumReceipt.dataFor(digest));
+        Attempt attempt = new Attempt(chainId, key.address(), nonce, fees.get(), clock.instant(), transaction);
+        EthereumAttempts attempts =
+                earlier.map(old -> old.replacedBy(attempt)).orElse(new EthereumAttempts(attempt, List.of(), false));
+        return new Progress.Pending(attempts.toBytes(), Duration.ZERO);
+    }
+
+    /** A clock that was set back must not make an attempt wait until the time at which it was signed comes again. */
+    private boolean isOverdue(Attempt attempt) {
+        return Duration.between(attempt.signedAt(), clock.instant()).abs().compareTo(PATIENCE) >= 0;
+    }
+
+    private static Progress waitFor(EthereumAttempts attempts) {
+        return new Progress.Pending(attempts.toBytes(), SLOT);
+    }
+}

@@ -1,0 +1,36 @@
+package org.tallystick.anchor.internal.witness;
+
+import java.math.BigInteger;
+import java.util.Optional;
+import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
+
+/**
+ * What to offer for an Ethereum transaction. Gas, base fee and tip are a node's word, so the one bound is on their product.
+ *
+ * @param maxCost the most wei that one transaction may cost
+ */
+record FeePolicy(BigInteger maxCost) {
+    private static final long MIN_GAS = 21_000;
+
+    /** An offer that survives a doubled base fee, if the limit allows; none if the present price is above the limit. */
+    Optional<Fees> first(long estimatedGas, BigInteger baseFee, BigInteger tip) {
+        long gas = Math.max(estimatedGas, MIN_GAS);
+        return offer(gas + gas / 4, baseFee, tip, BigInteger.ZERO);
+    }
+
+    /** An offer that replaces another. Nodes want both of its prices at least a tenth higher; this adds a quarter. */
+    Optional<Fees> raised(Fees old, BigInteger baseFee, BigInteger tip) {
+        return offer(old.gas(), baseFee, tip.max(raise(old.tip())), raise(old.maxPrice()));
+    }
+
+    private Optional<Fees> offer(long gas, BigInteger baseFee, BigInteger tip, BigInteger floor) {
+        BigInteger ceiling = maxCost.divide(BigInteger.valueOf(gas));
+        BigInteger needed = baseFee.add(tip).max(floor);
+        BigInteger wanted = baseFee.shiftLeft(1).add(tip).max(floor);
+        return needed.compareTo(ceiling) > 0 ? Optional.empty() : Optional.of(new Fees(gas, tip, wanted.min(ceiling)));
+    }
+
+    private static BigInteger raise(BigInteger price) {
+        return price.add(price.shiftRight(2)).add(BigInteger.ONE);
+    }
+}
