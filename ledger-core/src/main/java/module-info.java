@@ -76,6 +76,7 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
+            org.tallystick.anchor,
             org.tallystick.storage;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;

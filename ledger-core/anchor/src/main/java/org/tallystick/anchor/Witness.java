@@ -11,7 +11,7 @@ import org.tallystick.model.Hash;
 
 /**
  * A party outside the ledger that fixes a digest in time, such as a time-stamping authority or a public chain. The
- * anchor service gives each witness a thread of its own, and one digest at a time.
+ * {@link AnchorService} gives each witness a thread of its own, and one digest at a time.
  */
 public interface Witness extends AutoCloseable {
     /** The most bytes that a witness keeps between two steps. */

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Makes files that appear whole or not at all, and never in place of another. For any thread, interrupted or not. */
+/** Makes files that appear whole or not at all. For any thread, interrupted or not. */
 public final class DurableFile {
     private DurableFile() {}
 
@@ -29,6 +29,15 @@ public final class DurableFile {
      * @throws FileAlreadyExistsException when the file exists, which stays as it is
      */
     public static void create(Path file, Path draft, Content content) throws IOException {
+        write(file, draft, content, false);
+    }
+
+    /** As {@link #create}, but takes the place of a file that exists. A crash leaves the old one or the new one. */
+    public static void replace(Path file, Path draft, Content content) throws IOException {
+        write(file, draft, content, true);
+    }
+
+    private static void write(Path file, Path draft, Content content, boolean replaces) throws IOException {
         try {
             // Unlike a channel, a stream stays open when its thread is interrupted.
             try (OutputStream out = Files.newOutputStream(
@@ -39,7 +48,11 @@ public final class DurableFile {
                 content.writeTo(out);
                 sync(draft, StandardOpenOption.WRITE);
             }
-            publish(draft, file);
+            if (replaces) {
+                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                publish(draft, file);
+            }
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -1,0 +1,89 @@
+package org.tallystick.anchor.internal.service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.model.SafeText;
+
+/**
+ * Work in steps, each of which can be repeated. One that fails is tried again after a pause that doubles, without end. One thread
+ * takes the steps; any may call the other methods.
+ */
+public abstract class AnchorTask {
+    static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    static final Duration MAX_RETRY = Duration.ofMinutes(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AnchorTask.class);
+    private static final int MAX_PROBLEM = 300;
+
+    final AnchorLedger ledger;
+    private volatile Pause retry = Pause.NONE;
+    private volatile Optional<String> problem = Optional.empty();
+    private volatile long failures;
+
+    AnchorTask(AnchorLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /** Takes one step, if there is one to take, and says whether it did. */
+    abstract boolean step() throws IOException, InterruptedException;
+
+    /** The sentences for health about a step that has failed. */
+    abstract String describe(String problem);
+
+    /** Takes a step unless the last has failed too recently; says whether that changed anything. */
+    final boolean attempt() throws InterruptedException {
+        Instant began = ledger.now();
+        if (!retry.isOver(began)) {
+            return false;
+        }
+        try {
+            boolean hasMoved = step();
+            retry = Pause.NONE;
+            problem = Optional.empty();
+            return hasMoved;
+        } catch (IOException | RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            fail(e, began);
+            return false;
+        }
+    }
+
+    /** Lets the next attempt come at once. */
+    public void hurry() {
+        retry = Pause.NONE;
+    }
+
+    /** What needs an operator's attention. */
+    public List<String> warnings(Instant now) {
+        return problem.map(this::describe).stream().toList();
+    }
+
+    final boolean isFailing() {
+        return problem.isPresent();
+    }
+
+    final long failures() {
+        return failures;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts
+    private void fail(Throwable cause, Instant began) {
+        String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        String shown = SafeText.line(message.substring(0, Math.min(message.length(), MAX_PROBLEM)));
+        if (problem.isEmpty()) {
+            LOG.warn("{}", describe(shown));
+        }
+        Duration doubled =
+                retry.length().isZero() ? FIRST_RETRY : retry.length().multipliedBy(2);
+        retry = new Pause(began, doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY);
+        failures++;
+        problem = Optional.of(shown);
+    }
+}

@@ -1,0 +1,210 @@
+package org.tallystick.anchor.internal.service;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.Witness.Progress;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.model.Bytes;
+
+/**
+ * Has one witness fix the account's last anchor, and renew stamps, one digest at a time. Each attempt goes from the ledger to the
+ * disk, to the witness, to the disk, and back to the ledger; it is dropped only when the ledger has it or cannot take it.
+ */
+public final class WitnessTask extends AnchorTask {
+    /** How far the time of a stamp may lie before its subject, or in the future. */
+    static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
+
+    /** When a witness counts as slow. Ethereum needs about 15 minutes for finality. */
+    static final Duration PATIENCE = Duration.ofMinutes(30);
+
+    private final Witness witness;
+    private final String name;
+    private final String kind;
+    private final AttemptFile file;
+    private final RenewalWatch renewals;
+    private final AtomicLong stamps = new AtomicLong();
+    private Pause asked = Pause.NONE;
+    private volatile long anchored;
+    private volatile Optional<Instant> waitingSince = Optional.empty();
+    private volatile Optional<Path> quarantined = Optional.empty();
+    private volatile boolean wasRenewalFutile;
+
+    public WitnessTask(AnchorLedger ledger, Witness witness, Path directory, Duration renewalMargin) {
+        super(ledger);
+        this.witness = witness;
+        this.name = witness.name();
+        this.kind = witness.kind();
+        this.file = new AttemptFile(directory, name);
+        this.renewals = new RenewalWatch(ledger, kind, renewalMargin);
+    }
+
+    @Override
+    boolean step() throws IOException, InterruptedException {
+        Anchors.Standing standing =
+                ledger.query(new Anchors.StandingOf(new Anchors.Engagement(ledger.account(), name)));
+        anchored = standing.anchored();
+        if (!renewals.catchUp(standing.renewed())) {
+            return true;
+        }
+        Optional<StampAttempt> attempt = file.read();
+        quarantined = file.quarantined();
+        if (attempt.isPresent() && !attempt.get().kind().equals(kind)) {
+            file.quarantine();
+            return true;
+        }
+        if (attempt.isEmpty()) {
+            waitingSince = Optional.empty();
+            return ledger.isRunning() && begin(standing);
+        }
+        if (attempt.get().fixed().isEmpty()) {
+            waitingSince = Optional.of(attempt.get().since());
+            return asked.isOver(ledger.now()) && ask(attempt.get());
+        }
+        waitingSince = Optional.empty();
+        return ledger.isRunning() && handIn(attempt.get(), standing);
+    }
+
+    private boolean begin(Anchors.Standing standing) throws IOException, InterruptedException {
+        Optional<StampAttempt> next = renewals.due();
+        if (next.isEmpty()) {
+            next = ledger.query(new Anchors.LastAnchorOf(ledger.account()))
+                    .filter(last -> last.size() > standing.anchored() && takesReceipts(last))
+                    .map(last -> StampAttempt.ofAnchor(kind, last));
+        }
+        if (next.isPresent()) {
+            file.write(next.get());
+        }
+        return next.isPresent();
+    }
+
+    private boolean ask(StampAttempt attempt) throws IOException {
+        asked = Pause.NONE;
+        Progress progress = witness.advance(attempt.digest(), attempt.state());
+        if (progress instanceof Progress.Pending pending) {
+            boolean hasChanged = !pending.state().equals(attempt.state());
+            if (hasChanged) {
+                file.write(attempt.withState(pending.state()));
+            }
+            asked = new Pause(ledger.now(), pending.pause());
+            return hasChanged;
+        }
+        if (progress instanceof Progress.Fixed fixed) {
+            if (!isPlausible(fixed, attempt)) {
+                file.write(attempt.withState(Bytes.EMPTY));
+                throw new IOException("its stamp has the time " + fixed.time() + ", which cannot be right");
+            }
+            file.write(attempt.withResult(fixed));
+            return true;
+        }
+        throw new IOException(progress instanceof Progress.Failed failed ? failed.reason() : "it gave no answer");
+    }
+
+    private boolean isPlausible(Progress.Fixed fixed, StampAttempt attempt) {
+        return !fixed.time().isBefore(attempt.since().minus(CLOCK_TOLERANCE))
+                && !fixed.time().isAfter(ledger.now().plus(CLOCK_TOLERANCE))
+                && fixed.expires().filter(end -> end.isBefore(fixed.time())).isEmpty();
+    }
+
+    private boolean handIn(StampAttempt attempt, Anchors.Standing standing) throws IOException, InterruptedException {
+        if (!subjectOnLedger(attempt).equals(Optional.of(attempt.subject()))) {
+            file.quarantine();
+            return true;
+        }
+        Progress.Fixed fixed = attempt.fixed().orElseThrow();
+        Anchors.Stamp stamp = new Anchors.Stamp(
+                kind, name, inMillis(fixed.time()), fixed.expires().map(WitnessTask::inMillis), fixed.evidence());
+        if (attempt.isRenewal()) {
+            renew(attempt.covers(), stamp, standing);
+        } else if (attempt.covers() > standing.anchored()
+                && takesReceipts(anchorOf(attempt).orElseThrow())) {
+            ledger.call(new Anchors.AddReceipt(attempt.covers(), stamp));
+            stamps.incrementAndGet();
+        }
+        file.delete();
+        return true;
+    }
+
+    private void renew(long count, Anchors.Stamp stamp, Anchors.Standing standing) throws InterruptedException {
+        boolean isOpen = count > standing.renewed();
+        wasRenewalFutile = isOpen && !renewals.isExtendedBy(stamp.expires());
+        if (isOpen && !wasRenewalFutile) {
+            ledger.call(new Anchors.Renew(count, stamp));
+            stamps.incrementAndGet();
+        }
+        renewals.rest();
+    }
+
+    /** Differs from the attempt's after a recovery that has lost blocks, or when the history has been rewritten. */
+    private Optional<Bytes> subjectOnLedger(StampAttempt attempt) throws InterruptedException {
+        if (!attempt.isRenewal()) {
+            return anchorOf(attempt).map(Anchors.Anchor::note);
+        }
+        return attempt.covers() > ledger.query(new Anchors.EntryCount())
+                ? Optional.empty()
+                : Optional.of(ledger.query(new Anchors.PathOf(0, attempt.covers()))
+                        .root()
+                        .toBytes());
+    }
+
+    private Optional<Anchors.Anchor> anchorOf(StampAttempt attempt) throws InterruptedException {
+        return ledger.query(new Anchors.AnchorOf(attempt.covers()))
+                .filter(anchor -> anchor.by().equals(ledger.account()));
+    }
+
+    private static boolean takesReceipts(Anchors.Anchor anchor) {
+        return anchor.note().size() > 0 && anchor.receipts() < Anchors.MAX_RECEIPTS;
+    }
+
+    private static Instant inMillis(Instant time) {
+        return time.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    @Override
+    String describe(String problem) {
+        return "Anchoring with the witness " + name + " fails: " + problem
+                + ". The anchor is kept and tried again; if this lasts, check that witness or add another.";
+    }
+
+    @Override
+    public List<String> warnings(Instant now) {
+        List<String> all = new ArrayList<>(super.warnings(now));
+        if (!isFailing() && waiting(now).compareTo(PATIENCE) > 0) {
+            all.add("The witness " + name + " is slow: an anchor has waited for "
+                    + waiting(now).toMinutes()
+                    + " minutes. It is kept; if this lasts, check that witness or add another.");
+        }
+        if (renewals.isNear(now) && (wasRenewalFutile || isFailing())) {
+            renewals.deadline()
+                    .ifPresent(end -> all.add("The witness " + name
+                            + " has not renewed the stamps whose certificate ends at "
+                            + end + ". Before then they need a stamp under a certificate that lasts longer: ask the"
+                            + " authority for its next one, or add another authority."));
+        }
+        quarantined.ifPresent(
+                path -> all.add("The file " + path + " is damaged, or has a stamp for a history or witness"
+                        + " that this node no longer has. Unless a recovery or a change of settings explains that, keep it as"
+                        + " evidence. Move it away to end this warning."));
+        return all;
+    }
+
+    /** The figures of this witness now. */
+    public WitnessFigures figures(Instant now) {
+        return new WitnessFigures(
+                name, anchored, stamps.get(), failures(), isFailing(), waiting(now), renewals.deadline());
+    }
+
+    private Duration waiting(Instant now) {
+        return waitingSince
+                .filter(now::isAfter)
+                .map(since -> Duration.between(since, now))
+                .orElse(Duration.ZERO);
+    }
+}
