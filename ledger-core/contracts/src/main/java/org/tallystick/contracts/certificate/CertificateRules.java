@@ -171,10 +171,18 @@ record CertificateRules(CertificateTables tables) {
 
     /** An order of the certifiers serves too, so that revoking stays possible when the revoker's amount is used up. */
     private void requireRevoker(CallContext context, IssuerKey key, int amount) throws ContractRevert {
-        if (context.order().isPresent()) {
-            requireOrder(context, key.terms().issuer(), 0);
-        } else {
-            use(context, Certificates.REVOKER, key.terms().issuer(), amount);
+        String issuer = key.terms().issuer();
+        if (context.order().isEmpty() || !isCertifier(context, issuer)) {
+            use(context, Certificates.REVOKER, issuer, amount);
+        }
+    }
+
+    private static boolean isCertifier(CallContext context, String issuer) {
+        try {
+            context.requireRole(Certificates.CERTIFIER, issuer, Amount.ZERO);
+            return true;
+        } catch (ContractRevert missing) {
+            return false;
         }
     }
 

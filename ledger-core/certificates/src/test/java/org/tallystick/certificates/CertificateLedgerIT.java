@@ -1,0 +1,102 @@
+package org.tallystick.certificates;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.proof.LightClient;
+import org.tallystick.testkit.node.NoTransport;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/**
+ * The cases with knowledge that a node has proven. Writes them to {@code target/cases.json}: after a change of the cases, copy
+ * that to {@code src/test/resources}.
+ */
+class CertificateLedgerIT {
+    private final Identity identity = Identity.of(key("node"), Optional.of(key("validator")));
+    private final PrivateKey governor = key("governor");
+    private final InMemoryStorage storage = new InMemoryStorage();
+    private final Genesis genesis = Genesis.builder("papers", BftEngine.NAME, Delft.day(-1))
+            .validator(identity.validator("delft"))
+            .governance(new Governance(
+                    List.of(new Governor(
+                            "delft",
+                            AccountCodec.idOf(governor.publicKey()),
+                            key("recovery").publicKey())),
+                    1,
+                    1,
+                    0))
+            .contract(AccessContract.ID, AccessContract.VERSION)
+            .contract(new Certificates().ref())
+            .build();
+
+    @Test
+    void everyCaseGetsItsVerdictFromAProofAndTheGenesis() throws Exception {
+        CheckCases cases = new CheckCases(GenesisCodec.chainId(genesis));
+        Bytes older = decideAndProve(Delft.START, CheckCases.founding());
+        Bytes file = decideAndProve(Delft.day(40), cases.later());
+        CertificateKnowledge knowledge =
+                CertificateKnowledge.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier), file);
+
+        List<CheckCase> all = cases.all();
+        all.forEach(each -> each.assertHolds(knowledge));
+
+        Files.writeString(
+                Path.of("target/cases.json"),
+                JsonText.print(JsonText.object(
+                        "about",
+                                "Written by CertificateLedgerIT. Every checker must give these verdicts; see docs/reference/certificates.md.",
+                        "genesis", GenesisCodec.encode(genesis).toHex(),
+                        "olderKnowledge", older.toHex(),
+                        "knowledge", file.toHex(),
+                        "height", knowledge.height(),
+                        "asOf", knowledge.asOf().toString(),
+                        "cases",
+                                all.stream().map(each -> each.toJson(knowledge)).toList())));
+    }
+
+    private Bytes decideAndProve(Instant now, Call<?>... calls) {
+        try (Ledger ledger = Ledger.builder()
+                .genesis(genesis)
+                .identity(identity)
+                .storage(storage)
+                .transport(new NoTransport())
+                .engine(new BftEngine())
+                .contract(new Certificates())
+                .clock(Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), now)))
+                .open()) {
+            ledger.ready().join();
+            AccountClient account = ledger.account(governor);
+            account.call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
+                    .join()
+                    .resultOrThrow();
+            return ledger.prove(new Everything()).join().resultOrThrow().toBytes();
+        }
+    }
+
+    private static PrivateKey key(String name) {
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(name)).toArray());
+    }
+}

@@ -1,0 +1,202 @@
+package org.tallystick.contracts.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contracts.certificate.CertificateRecords.AdmitKey;
+import org.tallystick.contracts.certificate.CertificateRecords.Define;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyExpired;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyOf;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyRetired;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStolen;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.contracts.certificate.CertificateRecords.KindName;
+import org.tallystick.contracts.certificate.CertificateRecords.KindOf;
+import org.tallystick.contracts.certificate.CertificateRecords.KnownKey;
+import org.tallystick.contracts.certificate.CertificateRecords.LatestOf;
+import org.tallystick.contracts.certificate.CertificateRecords.NoIndex;
+import org.tallystick.contracts.certificate.CertificateRecords.NoKey;
+import org.tallystick.contracts.certificate.CertificateRecords.NotStolen;
+import org.tallystick.contracts.certificate.CertificateRecords.NumberOf;
+import org.tallystick.contracts.certificate.CertificateRecords.Point;
+import org.tallystick.contracts.certificate.CertificateRecords.ReportStolen;
+import org.tallystick.contracts.certificate.CertificateRecords.RetireKey;
+import org.tallystick.contracts.certificate.CertificateRecords.Revoke;
+import org.tallystick.contracts.certificate.CertificateRecords.Revoked;
+import org.tallystick.contracts.certificate.CertificateRecords.Vouch;
+import org.tallystick.contracts.certificate.CertificateRecords.Vouchers;
+import org.tallystick.model.AccountId;
+
+class CertificateRulesTest extends CertifiersBench {
+    @Test
+    void aNewVersionGetsANewNumberAndLeavesTheOldOne() throws Exception {
+        int first = order(new Define(extract("delft", NAME, BORN)));
+        int second = order(new Define(extract("delft", BORN, NAME)));
+
+        assertThat(bench.query(new KindOf(first))).contains(new Kind(1, 1, extract("delft", NAME, BORN)));
+        assertThat(bench.query(new LatestOf(new KindName("delft", "extract"))))
+                .contains(new Kind(second, 2, extract("delft", BORN, NAME)));
+        assertThat(bench.query(new LatestOf(new KindName("gouda", "extract")))).isEmpty();
+    }
+
+    @Test
+    void whatMakesCertificatesValidNeedsTheRoleAndTwoPersons() throws Exception {
+        int key = admit();
+        bench.call(service, new ReportStolen(key));
+        AccountId alone = bench.grant(bench.account("alone"), Certificates.CERTIFIER, "delft");
+        List<Call<?>> calls = List.of(
+                new Define(extract("delft", NAME, BORN)), new AdmitKey(terms("delft")), new Vouch(key, hashes(0, 1)));
+
+        for (Call<?> call : calls) {
+            assertThat(reasonOf(() -> bench.call(service, call))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> bench.call(alone, call))).isNotInstanceOf(AccessContract.MissingRole.class);
+            order(call);
+        }
+    }
+
+    @Test
+    void anOrganisationCanDoNothingForAnother() throws Exception {
+        int key = admit();
+        ApprovalsContract.Office gouda = new ApprovalsContract.Office("officer", "gouda");
+        bench.grant(gouda.account(), Certificates.CERTIFIER, "gouda");
+        AccountId itsService = bench.grant(bench.account("other service"), Certificates.REVOKER, "gouda");
+        List<Call<?>> calls = List.of(
+                new Define(extract("delft", NAME, BORN)),
+                new AdmitKey(terms("delft")),
+                new Vouch(key, hashes(0, 1)),
+                new Revoke(key, 1),
+                new RetireKey(key),
+                new ReportStolen(key));
+
+        for (Call<?> call : calls) {
+            assertThat(reasonOf(() -> bench.order(gouda, call))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> bench.call(itsService, call))).isInstanceOf(AccessContract.MissingRole.class);
+        }
+    }
+
+    @Test
+    void aStolenKeyDoesNotComeBackUnderANewNumber() throws Exception {
+        KeyTerms terms = terms("delft");
+        int key = order(new AdmitKey(terms));
+        bench.call(service, new ReportStolen(key));
+
+        assertThat(reasonOf(() -> order(new AdmitKey(terms)))).isEqualTo(new KnownKey(key));
+        assertThat(bench.query(new NumberOf(new Point(terms.publicKey())))).contains(key);
+    }
+
+    @Test
+    void retiringEndsTheSigningOnceAndATheftCanStillBeReported() throws Exception {
+        int key = admit();
+        Instant retired = bench.now();
+        bench.call(service, new RetireKey(key));
+        assertThat(bench.events()).containsExactly(new KeyRetired(key));
+        bench.call(service, new RetireKey(key));
+        assertThat(bench.events()).isEmpty();
+        Instant reported = bench.now();
+        bench.call(service, new ReportStolen(key));
+        assertThat(bench.events()).containsExactly(new KeyStolen(key));
+        bench.call(service, new ReportStolen(key));
+        bench.call(service, new RetireKey(key));
+
+        IssuerKey after = bench.query(new KeyOf(key)).orElseThrow();
+        assertThat(after.signsUntil()).isEqualTo(retired);
+        assertThat(after.stolen()).contains(reported);
+        assertThat(after.signsAt(retired)).isTrue();
+        assertThat(after.signsAt(retired.plusSeconds(1))).isFalse();
+    }
+
+    @Test
+    void aRevocationSetsJustItsBitInJustItsKey() throws Exception {
+        int key = admit();
+        int other = admit();
+        List<Integer> indexes = List.of(0, 7, 8, 32_767, 32_768, Certificates.LIST_SIZE - 1);
+        for (int index : indexes) {
+            bench.call(service, new Revoke(key, index));
+            assertThat(bench.events()).containsExactly(new Revoked(key, index));
+        }
+
+        assertThat(IntStream.range(0, Certificates.LIST_SIZE).filter(status(key)::isRevoked))
+                .isEqualTo(indexes);
+        assertThat(IntStream.range(0, Certificates.LIST_SIZE).filter(status(other)::isRevoked))
+                .isEmpty();
+        assertThat(status(key).statusPages().get(0).slice(0, 2).toHex()).isEqualTo("8101");
+        assertThat(status(key).key().revoked()).isEqualTo(indexes.size());
+    }
+
+    @Test
+    void aRevocationNeedsAKeyThatCountsAndAnIndexInItsList() throws Exception {
+        int key = admit();
+
+        assertThat(reasonOf(() -> bench.call(service, new Revoke(key + 1, 0)))).isEqualTo(new NoKey(key + 1));
+        for (int index : List.of(-1, Certificates.LIST_SIZE, Integer.MIN_VALUE)) {
+            assertThat(reasonOf(() -> bench.call(service, new Revoke(key, index))))
+                    .isEqualTo(new NoIndex(index));
+        }
+        bench.advance(YEAR.multipliedBy(2));
+        assertThat(reasonOf(() -> bench.call(service, new Revoke(key, 0)))).isEqualTo(new KeyExpired(key));
+    }
+
+    @Test
+    void aRevokerWhoseAmountIsUsedUpCanStillReportATheftAndAnOrderCanStillRevoke() throws Exception {
+        int key = admit();
+        limit(service, Certificates.REVOKER, 2);
+        bench.call(service, new Revoke(key, 1));
+        bench.call(service, new Revoke(key, 1));
+        assertThat(bench.events()).isEmpty();
+        bench.call(service, new Revoke(key, 2));
+
+        assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> bench.call(service, new Revoke(key, 3)));
+        order(new Revoke(key, 3));
+        bench.call(service, new ReportStolen(key));
+        assertThat(status(key).key().revoked()).isEqualTo(3);
+    }
+
+    @Test
+    void anOfficeCanBeAMereRevoker() throws Exception {
+        int key = admit();
+        ApprovalsContract.Office desk = new ApprovalsContract.Office("desk", "delft");
+        bench.grant(desk.account(), Certificates.REVOKER, "delft");
+
+        bench.order(desk, new Revoke(key, 5));
+
+        assertThat(status(key).isRevoked(5)).isTrue();
+    }
+
+    @Test
+    void theAmountOfACertifierBoundsItsShareOfTheCatalogue() throws Exception {
+        limit(OFFICE.account(), Certificates.CERTIFIER, 3);
+        int key = admit();
+        order(new Define(extract("delft", NAME, BORN)));
+        order(new ReportStolen(key));
+        order(new Vouch(key, hashes(0, 1)));
+        order(new Vouch(key, hashes(1, 2))); // on the same page
+
+        assertThatExceptionOfType(ContractRevert.class).isThrownBy(this::admit);
+    }
+
+    @Test
+    void vouchersAreForAStolenKeyOnlyAndFillPageAfterPage() throws Exception {
+        int key = admit();
+        assertThat(reasonOf(() -> order(new Vouch(key, hashes(0, 1))))).isEqualTo(new NotStolen(key));
+        bench.call(service, new ReportStolen(key));
+
+        for (int from = 0; from < 1_200; from += 240) {
+            order(new Vouch(key, hashes(from, from + 240)));
+        }
+
+        assertThat(status(key).vouchers())
+                .containsExactly(new Vouchers(hashes(0, 1_000)), new Vouchers(hashes(1_000, 1_200)));
+        assertThat(status(key).isVouched(hash(1_199))).isTrue();
+        assertThat(status(key).isVouched(hash(1_200))).isFalse();
+    }
+}

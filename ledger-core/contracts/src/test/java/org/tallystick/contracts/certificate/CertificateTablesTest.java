@@ -1,0 +1,50 @@
+package org.tallystick.contracts.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.certificate.CertificateRecords.AdmitKey;
+import org.tallystick.contracts.certificate.CertificateRecords.Catalogue;
+import org.tallystick.contracts.certificate.CertificateRecords.CatalogueFull;
+import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
+import org.tallystick.contracts.certificate.CertificateRecords.Revoke;
+
+class CertificateTablesTest extends CertifiersBench {
+    @Test
+    void aNewLedgerHasAnEmptyCatalogue() throws Exception {
+        assertThat(bench.query(new Everything())).isEqualTo(new Catalogue(List.of(), List.of()));
+    }
+
+    @Test
+    void anExpiredKeyStaysInTheCatalogueWithoutItsLists() throws Exception {
+        int key = admit();
+        bench.advance(YEAR.multipliedBy(2));
+        assertThat(status(key).statusPages()).hasSize(4);
+
+        bench.call(bench.account("stranger"), new Refresh());
+
+        assertThat(status(key).statusPages()).isEmpty();
+    }
+
+    @Test
+    void aFullCatalogueStillTakesRevocationsAndExpiryMakesRoom() throws Exception {
+        for (int step = 0; step < 9; step++) { // 1 + 198 × 5 claims
+            bench.orderAll(
+                    OFFICE,
+                    Stream.generate(() -> new AdmitKey(terms("delft")))
+                            .limit(22)
+                            .toArray(Call<?>[]::new));
+        }
+        int last = admit();
+
+        assertThat(reasonOf(this::admit)).isEqualTo(new CatalogueFull());
+        bench.call(service, new Revoke(last, 1));
+        assertThat(status(last).isRevoked(1)).isTrue();
+        bench.advance(YEAR.multipliedBy(2));
+        assertThat(admit()).isEqualTo(last + 1);
+    }
+}
