@@ -24,6 +24,10 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-anchor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -99,6 +103,8 @@
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-anchor</include>
+                    <include>org.tallystick:tallystick-contracts</include>
                     <include>io.netty</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>

@@ -8,6 +8,7 @@ module org.tallystick.gateway {
     requires io.netty.handler;
     requires io.netty.transport;
     requires org.slf4j;
+    requires org.tallystick.anchor;
 
     exports org.tallystick.gateway;
 }

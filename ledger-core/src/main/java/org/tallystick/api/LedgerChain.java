@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.model.Hash;
@@ -26,6 +27,15 @@ public interface LedgerChain {
      * @return empty above the head, and for old blocks that this node skipped with a snapshot
      */
     CompletableFuture<Optional<Hash>> blockHash(long height);
+
+    /**
+     * The path (RFC 6962) from the hash of a block, also of a pruned one, to the history root in the header of a later block.
+     *
+     * @param size the height of that later block, which is the number of blocks in its history
+     * @return empty when the later block is not final here, and when this node skipped a part of the path with a snapshot
+     * @throws IllegalArgumentException unless {@code 0 <= height < size}
+     */
+    CompletableFuture<Optional<List<Hash>>> historyPath(long height, long size);
 
     /** A transaction in a final block, or empty. */
     CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId);

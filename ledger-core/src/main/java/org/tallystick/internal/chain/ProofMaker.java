@@ -75,6 +75,15 @@ public final class ProofMaker {
         return new HistoryTree(view.snapshot()).frontier(view.head().height());
     }
 
+    /** The path from a block to the root over the first blocks; empty above the head, or when too little is kept here. */
+    public static Optional<List<Hash>> historyPath(FinalChain chain, long height, long size) {
+        try (ChainView view = chain.view()) {
+            return size > view.head().height()
+                    ? Optional.empty()
+                    : new HistoryTree(view.snapshot()).inclusion(height, size);
+        }
+    }
+
     private ProofResult make(ProofRequest request) {
         long head = view.head().height();
         if (head == 0) {

@@ -1,5 +1,6 @@
 package org.tallystick.internal.node;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockListener;
@@ -9,6 +10,7 @@ import org.tallystick.api.LedgerChain;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.internal.chain.ChainReader;
+import org.tallystick.internal.chain.ProofMaker;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 
@@ -44,6 +46,15 @@ final class NodeChain implements LedgerChain {
         Heights.require(height);
         return owner.read(
                 node -> node.queries().read(() -> node.chain().reader().hash(height)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<List<Hash>>> historyPath(long height, long size) {
+        Heights.require(height);
+        if (size <= height) {
+            throw new IllegalArgumentException("block " + height + " is not among the first " + size);
+        }
+        return owner.read(node -> node.queries().read(() -> ProofMaker.historyPath(node.chain(), height, size)));
     }
 
     @Override

@@ -8,10 +8,11 @@ export { LedgerError, safeText } from './js/client/errors.js';
 export { readCheckpoint, readGenesis } from './js/client/genesis.js';
 export { Key, accountOf, contractAccount } from './js/client/keys.js';
 export { hashOfSteps, officeAccount } from './js/client/orders.js';
-export { verifyProof } from './js/client/proofs.js';
+export { addAnchor, compareHistory, verifyProof } from './js/client/proofs.js';
 export { signStatement, signTransaction, verifyStatement } from './js/client/signing.js';
 export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 
+/** @typedef {import('./js/client/anchors.js').Anchor} Anchor */
 /** @typedef {import('./js/client/client.js').Client} Client */
 /** @typedef {import('./js/client/client.js').ConnectOptions} ConnectOptions */
 /** @typedef {import('./js/client/client.js').ProvenTransaction} ProvenTransaction */

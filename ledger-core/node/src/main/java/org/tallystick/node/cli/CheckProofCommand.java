@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.tallystick.anchor.AnchorVerdict;
+import org.tallystick.anchor.AnchorVerifier;
+import org.tallystick.anchor.AnchorVerifier.Continuity;
+import org.tallystick.anchor.AnchoredProof;
+import org.tallystick.anchor.HistoryHead;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
@@ -22,6 +29,7 @@ import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,12 +46,15 @@ import picocli.CommandLine.Parameters;
             "1:the file is rejected, with the reason",
             "2:the command line is wrong",
             "3:a file cannot be read, or the ledger's engine is not known here",
-            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete"
+            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete",
+            "5:the proof is valid, but none of the witnesses that you named confirms it",
+            "6:the proof is valid, but does not show that the ledger extends the older anchor"
         })
 final class CheckProofCommand {
     static final String NAME = "check-proof";
 
     private static final int REFUSED = 1;
+    private static final String BAD_ANCHOR = "BAD_ANCHOR";
     private static final int CANNOT_RUN = 3;
     private static final int MAX_FILE_BYTES = 64 << 20;
 
@@ -74,6 +85,15 @@ final class CheckProofCommand {
             paramLabel = "ID",
             description = "Follow the recovery with this id, which the present governors have confirmed.")
     private List<Hash> recoveries = new ArrayList<>();
+
+    @Option(
+            names = "--extends",
+            paramLabel = "FILE",
+            description = "An older anchor, to compare with a proof of the ledger's history.")
+    private Path olderAnchorFile;
+
+    @Mixin
+    private WitnessOptions witnesses;
 
     /**
      * Help exits with 0, as a valid proof does. The sender chooses the name of a proof, so a name such as {@code -h.proof} must
@@ -110,29 +130,64 @@ final class CheckProofCommand {
                         + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
         Checkpoint trusted = trusted(genesis);
         LightClient client = LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
-        VerificationResult result = client.verify(read(file));
+        AnchoredProof parts;
+        try {
+            parts = AnchoredProof.read(read(file));
+        } catch (MalformedException e) {
+            return refuse(program, BAD_ANCHOR, e.getMessage());
+        }
+        VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
-            program.printFailure(
-                    "REFUSED",
-                    "Refused. " + SafeText.line(file.toString()) + " proves nothing (" + rejected.reason() + "): "
-                            + rejected.message() + ".");
-            return REFUSED;
+            return refuse(program, rejected.reason().name(), rejected.message());
+        }
+        VerificationResult.Verified verified = (VerificationResult.Verified) result;
+        Optional<AnchorVerdict> anchor = witnesses.verify(verified, parts.evidence());
+        if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
+            return refuse(program, BAD_ANCHOR, rejected.message());
         }
 
-        VerificationResult.Verified verified = (VerificationResult.Verified) result;
-        if (nextCheckpointFile != null) {
-            WholeFile.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
-        }
         ProofSchemas schemas = new ProofSchemas(genesis);
         Optional<String> warning = addSchemasBeside(client, schemas);
-        List<String> report = Stream.concat(
-                        new ProofReport(genesis, trusted, verified, schemas).lines().stream(), warning.stream())
-                .map(SafeText::line)
-                .toList();
-        ProofVerdict verdict = ProofVerdict.of(verified);
-        program.print(
-                String.join("\n", report) + "\n" + verdict.line, JsonText.object("verdict", verdict, "report", report));
+        List<String> report = new ArrayList<>(new ProofReport(genesis, trusted, verified, schemas).lines());
+        warning.ifPresent(report::add);
+        return conclude(program, verified, anchor, report);
+    }
+
+    /** Prints the report on a valid proof, with what the anchors add to it, and the verdict. */
+    private int conclude(
+            Tallystick program,
+            VerificationResult.Verified verified,
+            Optional<AnchorVerdict> anchor,
+            List<String> report)
+            throws IOException {
+        anchor.ifPresent(present -> report.addAll(present.lines()));
+        Optional<Instant> existedBy = anchor.filter(AnchorVerdict.Witnessed.class::isInstance)
+                .map(witnessed -> ((AnchorVerdict.Witnessed) witnessed).existedBy());
+        ProofVerdict verdict = ProofVerdict.of(verified)
+                .provided(existedBy.isPresent() || !witnesses.areGiven(), ProofVerdict.NOT_WITNESSED);
+        boolean isOfSameHistory = true;
+        if (olderAnchorFile != null) {
+            HistoryHead older = AnchorCommands.historyIn(olderAnchorFile);
+            Continuity continuity = AnchorVerifier.compare(older, verified.proof());
+            report.add(AnchorCommands.sentence(continuity, older, verified.proof()));
+            isOfSameHistory = continuity == Continuity.EXTENDED;
+        }
+        if (nextCheckpointFile != null && isOfSameHistory) {
+            WholeFile.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+        }
+        verdict = verdict.provided(isOfSameHistory, ProofVerdict.NOT_EXTENDED);
+
+        List<String> lines = report.stream().map(SafeText::line).toList();
+        Map<String, Object> json = new LinkedHashMap<>(JsonText.object("verdict", verdict, "report", lines));
+        existedBy.ifPresent(time -> json.put("existedBy", time.toString()));
+        program.print(String.join("\n", lines) + "\n" + verdict.line, json);
         return verdict.exitCode;
+    }
+
+    private int refuse(Tallystick program, String reason, String message) {
+        program.printFailure(
+                "REFUSED", SafeText.line("Refused. " + file + " proves nothing (" + reason + "): " + message + "."));
+        return REFUSED;
     }
 
     /** Adds the schemas that {@code prove} has written beside the proof; returns a warning if they are not proven. */

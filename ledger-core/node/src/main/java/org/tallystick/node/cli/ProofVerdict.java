@@ -21,7 +21,9 @@ enum ProofVerdict {
     NO_EFFECT(4, "a call in this file did NOT succeed, and had no effect."),
     NO_OUTCOME(4, "this file does NOT show whether its call succeeded."),
     NO_RECEIPT(4, "this file names an erasure order, but is NOT the whole receipt of one."),
-    NOT_ERASED(4, "the erasure is NOT complete.");
+    NOT_ERASED(4, "the erasure is NOT complete."),
+    NOT_WITNESSED(5, "the proof is valid, but NO witness that you trust confirms when it existed."),
+    NOT_EXTENDED(6, "the proof is valid, but does NOT show that the ledger extends the older anchor.");
 
     final int exitCode;
     final String line;
@@ -54,6 +56,11 @@ enum ProofVerdict {
         return ErasureReceipts.in(verified)
                 .map(receipt -> receipt.isComplete() ? ERASED : NOT_ERASED)
                 .orElse(NO_RECEIPT);
+    }
+
+    /** This verdict if it is a failure already or the condition holds, else the other. */
+    ProofVerdict provided(boolean condition, ProofVerdict otherwise) {
+        return exitCode != 0 || condition ? this : otherwise;
     }
 
     /** The transaction of an order's step succeeds also when the step reverts. */

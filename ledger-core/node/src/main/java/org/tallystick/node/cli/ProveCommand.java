@@ -5,12 +5,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence;
+import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Remote;
@@ -26,6 +29,9 @@ import picocli.CommandLine.Parameters;
 final class ProveCommand implements Remote {
     @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the reader's checkpoint.")
     private long sinceEpoch;
+
+    @Option(names = "--anchor", description = "With the earliest anchor that covers it; add-anchor does that later.")
+    private boolean withAnchor;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
     private Path file;
@@ -45,20 +51,32 @@ final class ProveCommand implements Remote {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
         Optional<Proof> schemas = schemasFor(made.proof(), node.ledger());
-        write(file, made.proof());
+        write(file, fileOf(made.proof(), node.ledger()));
         String text = file + " has the proof. tallystick check-proof says what it proves.";
         if (schemas.isEmpty()) {
             return Reply.ok(text).with("file", file);
         }
         Path beside = ProofSchemas.fileBeside(file);
-        write(beside, schemas.get());
+        write(beside, schemas.get().toBytes());
         return Reply.ok(text + " Keep " + beside + " beside it: that proves the schemas with which it is read.")
                 .with("file", file)
                 .with("schemas", beside);
     }
 
-    private static void write(Path to, Proof proof) throws IOException {
-        OwnerOnlyFile.create(to, proof.toBytes().toArray(), JdkProvider.random());
+    private Bytes fileOf(Proof proof, Ledger ledger) {
+        if (!withAnchor) {
+            return proof.toBytes();
+        }
+        AnchorEvidence.Lookup lookup =
+                AnchorEvidence.find(ledger, proof.subject().height());
+        if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
+            throw Exit.NOT_READY.because(early.message() + "; prove without --anchor, and use add-anchor later");
+        }
+        return new AnchoredProof(proof.toBytes(), Optional.of(AnchorCommands.found(lookup))).toBytes();
+    }
+
+    private static void write(Path to, Bytes proof) throws IOException {
+        OwnerOnlyFile.create(to, proof.toArray(), JdkProvider.random());
     }
 
     /** The proof of the schemas that a reader cannot take from the genesis, if there are any. */
@@ -85,7 +103,7 @@ final class ProveCommand implements Remote {
         return ProofRequest.answer(query.contract(), query.encoded());
     }
 
-    private static String reason(ProofResult result) {
+    static String reason(ProofResult result) {
         if (result instanceof ProofResult.NotFinalYet pending) {
             return pending.message();
         } else if (result instanceof ProofResult.Pruned pruned) {

@@ -60,6 +60,8 @@ import picocli.CommandLine.ScopeType;
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
+            AnchorCommands.AddAnchor.class,
+            AnchorCommands.CheckHistory.class,
             NotaryCommands.Notarize.class,
             NotaryCommands.Derive.class,
             NotaryAtNode.class,

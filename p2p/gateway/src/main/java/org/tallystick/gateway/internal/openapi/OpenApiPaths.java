@@ -22,17 +22,22 @@ final class OpenApiPaths {
     /** The name under which the document defines a reader's statement. */
     static final String SECURITY_SCHEME = "statement";
 
-    private static final Map<String, String> HELP_BY_PARAMETER = Map.of(
-            "where", "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge",
-            "order", "A field, with - before it for the reverse order; - alone reverses the order of keys or events",
-            "after", "The member next of the page before",
-            "since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0",
-            "from", "A height, or the id of the last message that was handled; default: the next block",
-            "compare", "The hash of code on the ledger with which the jar is compared",
-            "about", "The account of the person that it is about; default: the sender",
-            "keptFor", "The responsible organisation; default: that of this node",
-            "replacing", "The commitment of the version that it rectifies",
-            "wait", "false for an answer that ends after the messages that there are now; default: true");
+    private static final Map<String, String> HELP_BY_PARAMETER = Map.ofEntries(
+            Map.entry(
+                    "where",
+                    "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge"),
+            Map.entry(
+                    "order",
+                    "A field, with - before it for the reverse order; - alone reverses the order of keys or events"),
+            Map.entry("after", "The member next of the page before"),
+            Map.entry("since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0"),
+            Map.entry("above", "Passes over the anchors of at most this many blocks; default: 0"),
+            Map.entry("from", "A height, or the id of the last message that was handled; default: the next block"),
+            Map.entry("compare", "The hash of code on the ledger with which the jar is compared"),
+            Map.entry("about", "The account of the person that it is about; default: the sender"),
+            Map.entry("keptFor", "The responsible organisation; default: that of this node"),
+            Map.entry("replacing", "The commitment of the version that it rectifies"),
+            Map.entry("wait", "false for an answer that ends after the messages that there are now; default: true"));
 
     private final SchemaComponents components;
     private final GeneratedNames operationNames = GeneratedNames.ofOperations();

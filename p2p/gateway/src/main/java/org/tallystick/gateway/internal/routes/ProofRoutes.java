@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.routes;
 
 import java.util.List;
+import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -42,7 +43,20 @@ public final class ProofRoutes {
                         .summary("A proof file that a contract has a schema, or had one at a height")
                         .query("since", "height")
                         .access(RouteAccess.CLIENT)
-                        .answerBytes(request -> proveSchema(request.parameters())));
+                        .answerBytes(request -> proveSchema(request.parameters())),
+                proof("/v1/proofs/history/{height}")
+                        .id("proveHistory")
+                        .summary(
+                                "A proof file with the root over the blocks below a height, as the ledger has them now")
+                        .access(RouteAccess.CLIENT)
+                        .answerBytes(request -> proveHistory(request.parameters())),
+                Route.get("/v1/proofs/anchors/{height}")
+                        .query("above")
+                        .on(RouteWorker.BLOCKS)
+                        .id("findAnchor")
+                        .summary("The earliest anchor that covers a block, to be appended to a proof file about it")
+                        .access(RouteAccess.CLIENT)
+                        .answerBytes(request -> findAnchor(request.parameters())));
     }
 
     private static Route.RouteBuilder proof(String path) {
@@ -70,6 +84,23 @@ public final class ProofRoutes {
                 .map(height -> ProofRequest.schemas(height, List.of(contract)))
                 .orElseGet(() -> ProofRequest.ledgerValue(StateKeys.schema(contract)));
         return prove(request, parameters);
+    }
+
+    private Bytes proveHistory(RequestParameters parameters) {
+        long size = parameters.number("height", 1, Long.MAX_VALUE).orElseThrow();
+        return prove(ProofRequest.history(size), parameters);
+    }
+
+    private Bytes findAnchor(RequestParameters parameters) {
+        long height = parameters.number("height", 0, Long.MAX_VALUE).orElseThrow();
+        long above = parameters.number("above", 0, Long.MAX_VALUE).orElse(0L);
+        AnchorEvidence.Lookup lookup = AnchorEvidence.find(ledger, height, above);
+        if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
+            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_ANCHORED_YET", early.message());
+        } else if (lookup instanceof AnchorEvidence.Lookup.Unavailable unavailable) {
+            throw new HttpProblem(HttpStatus.NOT_FOUND, "ANCHOR_UNAVAILABLE", unavailable.message());
+        }
+        return lookup.orElseThrow().toBytes();
     }
 
     private Bytes prove(ProofRequest claim, RequestParameters parameters) {

@@ -83,16 +83,29 @@ async function listRoot(entry, index, size, path) {
   return right && sha256(NodeKind.INNER, sibling, right);
 }
 
+/** @param {ByteReader} input */
+export function readPath(input) {
+  return input.list(U8, () => input.hash(), MAX_PATH_LENGTH);
+}
+
+/**
+ * Whether a path leads from an entry to the root of a list.
+ * @param {BytePart} entry
+ * @param {string[]} path
+ * @param {{index: number, size: number, root: string}} place
+ */
+export async function isIncluded(entry, path, { index, size, root }) {
+  return index < size && (await listRoot(entry, index, size, path)) === root;
+}
+
 /**
  * Reads a path, and checks that it leads from an entry to the root of a list.
  * @param {ByteReader} input
  * @param {BytePart} entry
  * @param {{index: number, size: number, root: string}} place
  */
-export async function checkIncluded(input, entry, { index, size, root }) {
-  const path = input.list(U8, () => input.hash(), MAX_PATH_LENGTH);
-  const isIncluded = index < size && (await listRoot(entry, index, size, path)) === root;
-  checkProven(isIncluded, 'an entry is not in the block that it names');
+export async function checkIncluded(input, entry, place) {
+  checkProven(await isIncluded(entry, readPath(input), place), 'an entry is not in the block that it names');
 }
 
 /** @param {ByteReader} input */

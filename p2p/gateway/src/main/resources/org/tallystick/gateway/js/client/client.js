@@ -36,6 +36,7 @@ import { encodeCall } from './values.js';
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
+ * @property {string} [authorities] as `verifyProof` takes them, for all proofs of this client
  */
 
 /**
@@ -95,7 +96,7 @@ async function fetchContracts(connection) {
 export async function connect(url, options = {}) {
   requireCrypto();
   const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
-  const { checkpoint, acceptRecoveries = [] } = options;
+  const { checkpoint, acceptRecoveries = [], authorities } = options;
   const { origin, pathname } = new URL(url, globalThis.location?.href);
   const clock = options.takesGatewayTime ? settableClock(now) : { now };
   const caller = {
@@ -113,7 +114,7 @@ export async function connect(url, options = {}) {
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
   trustAnchor(genesis, checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
-  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries });
+  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries, authorities, now });
 }
 
 /** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */

@@ -1,11 +1,15 @@
 // Verifies a proof file, in the steps of "Proof file" in docs/reference/formats.md.
-import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, sha256, tag, toHex } from './bytes.js';
+import { checkAnchor, splitAnchor } from './anchors.js';
+import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
 import { LedgerError, check, checkProven } from './errors.js';
 import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
 import { configHash, readConfig, trustAnchor, writeCheckpoint } from './genesis.js';
 import { instantText } from './values.js';
+import { readPem } from './x509.js';
 
+/** @import { Anchor } from './anchors.js' */
+/** @import { Client } from './client.js' */
 /** @import { Claims } from './claims.js' */
 /** @import { Header, Recovery } from './finality.js' */
 /** @import { Checkpoint, Config, Genesis } from './genesis.js' */
@@ -15,6 +19,8 @@ import { instantText } from './values.js';
  * @typedef {object} Trust
  * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
+ * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
+ * @property {() => number} [now] a clock in Unix milliseconds, by which an authority's certificate ends
  */
 
 /**
@@ -22,11 +28,13 @@ import { instantText } from './values.js';
  * @property {string} height of the block that the claims are about
  * @property {string} hash of that block
  * @property {string} time of that block
+ * @property {string} historyRoot over the blocks before it
  * @property {string[]} signers the names of the validators that signed for it, or for a later block
  * @property {number} validators how many validators their epoch has
  * @property {Recovery[]} recoveries those that the proof depends on; show them to the user
  * @property {Uint8Array} checkpoint the newest that is now trusted; keep it for the next proof
- * @property {Uint8Array} file the proof itself
+ * @property {Uint8Array} file the proof itself, with its anchor if it has one
+ * @property {Anchor} [anchor] what witnesses outside the ledger say of the block, if the file has an anchor
  */
 
 /** @typedef {ProvenBlock & Claims} Proof what a verified proof shows */
@@ -43,12 +51,12 @@ const MAX_EPOCH_CHANGES = 4_096;
 
 /**
  * Checks that a block is not another one than the trusted block of the same height.
- * @param {Checkpoint} anchor
+ * @param {Checkpoint} trusted
  * @param {number} height
  * @param {string} hash
  */
-function checkAgainstAnchor(anchor, height, hash) {
-  const agrees = height !== anchor.height || anchor.block === ZERO_HASH || anchor.block === hash;
+function checkAgainstTrusted(trusted, height, hash) {
+  const agrees = height !== trusted.height || trusted.block === ZERO_HASH || trusted.block === hash;
   checkProven(agrees, `block ${height} contradicts the checkpoint`);
 }
 
@@ -56,40 +64,40 @@ function checkAgainstAnchor(anchor, height, hash) {
  * Checks that a header is of this ledger and of an epoch.
  * @param {Header} header
  * @param {Epoch} epoch
- * @param {Checkpoint} anchor
+ * @param {Checkpoint} trusted
  */
-async function checkBelongs(header, epoch, anchor) {
-  checkProven(header.chainId === anchor.chainId, 'the proof is of another ledger');
+async function checkBelongs(header, epoch, trusted) {
+  checkProven(header.chainId === trusted.chainId, 'the proof is of another ledger');
   const isInEpoch = header.configHash === (await configHash(epoch.config)) && header.height > epoch.startsAfter;
-  checkProven(isInEpoch, `block ${header.height} does not follow from what is trusted, epoch ${anchor.config.epoch}`);
-  checkAgainstAnchor(anchor, header.height, header.hash);
+  checkProven(isInEpoch, `block ${header.height} does not follow from what is trusted, epoch ${trusted.config.epoch}`);
+  checkAgainstTrusted(trusted, header.height, header.hash);
 }
 
 /**
  * Follows the changes of epoch from the trusted one on. The last block of each epoch names the next configuration.
  * @param {ByteReader} input
- * @param {Checkpoint} anchor
+ * @param {Checkpoint} trusted
  * @returns {Promise<{epoch: Epoch, recoveries: Recovery[]}>} the last epoch, and the recoveries on the way
  */
-async function followEpochs(input, anchor) {
-  let epoch = { config: anchor.config, startsAfter: 0 };
+async function followEpochs(input, trusted) {
+  let epoch = { config: trusted.config, startsAfter: 0 };
   const recoveries = [];
   const count = input.uint(U16, MAX_EPOCH_CHANGES);
   for (let step = 0; step < count; step++) {
     const last = await readHeader(input.bytes(U16));
     const certificate = input.bytes(U32);
     const next = readConfig(input);
-    const isBeforeAnchor = epoch.startsAfter === 0 && next.epoch > 0 && next.epoch <= anchor.config.epoch;
-    if (isBeforeAnchor) {
+    const isBeforeTrusted = epoch.startsAfter === 0 && next.epoch > 0 && next.epoch <= trusted.config.epoch;
+    if (isBeforeTrusted) {
       continue;
     }
-    await checkBelongs(last, epoch, anchor);
+    await checkBelongs(last, epoch, trusted);
     checkProven(
-      last.height >= anchor.height,
+      last.height >= trusted.height,
       `the end of an epoch with block ${last.height} contradicts the checkpoint`,
     );
     if (isRecovery(last)) {
-      checkAgainstAnchor(anchor, last.height - 1, last.parent);
+      checkAgainstTrusted(trusted, last.height - 1, last.parent);
       recoveries.push(await checkRecovery(last, certificate, epoch.config, next));
     } else {
       await checkCertificate(last, certificate, epoch.config);
@@ -105,13 +113,13 @@ async function followEpochs(input, anchor) {
  * Reads the header of an earlier block, and checks that it is in the history of a final one.
  * @param {ByteReader} input
  * @param {Header} attested
- * @param {Checkpoint} anchor
+ * @param {Checkpoint} trusted
  */
-async function checkAncestor(input, attested, anchor) {
+async function checkAncestor(input, attested, trusted) {
   const ancestor = await readHeader(input.bytes(U16));
   const place = { index: ancestor.height, size: attested.height, root: attested.historyRoot };
   await checkIncluded(input, ancestor.hash, place);
-  checkAgainstAnchor(anchor, ancestor.height, ancestor.hash);
+  checkAgainstTrusted(trusted, ancestor.height, ancestor.hash);
   return ancestor;
 }
 
@@ -131,48 +139,70 @@ async function openProof(file) {
 }
 
 /**
- * @param {Checkpoint} anchor
+ * @param {Checkpoint} trusted
  * @param {Uint8Array} file
  * @returns {Promise<Proof>}
  */
-async function checkProof(anchor, file) {
+async function checkProof(trusted, file) {
   const input = await openProof(file);
-  const { epoch, recoveries } = await followEpochs(input, anchor);
+  const { epoch, recoveries } = await followEpochs(input, trusted);
   const { config } = epoch;
 
   const attested = await readHeader(input.bytes(U16));
-  await checkBelongs(attested, epoch, anchor);
+  await checkBelongs(attested, epoch, trusted);
   const signers = await checkCertificate(attested, input.bytes(U32), config);
 
-  const subject = input.flag() ? await checkAncestor(input, attested, anchor) : attested;
+  const subject = input.flag() ? await checkAncestor(input, attested, trusted) : attested;
   const claims = await checkClaims(input, subject);
   checkProven(input.isAtEnd, 'bytes are left after the proof');
 
-  const reached = { chainId: anchor.chainId, height: attested.height, block: attested.hash, config };
+  const reached = { chainId: trusted.chainId, height: attested.height, block: attested.hash, config };
   return {
     height: String(subject.height),
     hash: subject.hash,
     time: instantText(subject.timestamp),
+    historyRoot: subject.historyRoot,
     signers,
     validators: config.validators.length,
     recoveries,
-    checkpoint: writeCheckpoint(reached.height > anchor.height ? reached : anchor),
+    checkpoint: writeCheckpoint(reached.height > trusted.height ? reached : trusted),
     ...claims,
     file,
   };
 }
 
 /**
- * Checks a proof file through all changes of validators and governors.
+ * @param {Checkpoint} trusted
+ * @param {Uint8Array} file
+ * @param {Parameters<typeof checkAnchor>[2]} witnesses
+ * @returns {Promise<Proof>}
+ */
+async function checkWithAnchor(trusted, file, witnesses) {
+  const parts = splitAnchor(file);
+  const proof = await checkProof(trusted, parts.proof);
+  if (parts.anchor === null) {
+    return proof;
+  }
+  const block = { chainId: trusted.chainId, height: Number(proof.height), hash: proof.hash };
+  return { ...proof, file, anchor: await checkAnchor(parts.anchor, block, witnesses) };
+}
+
+/**
+ * Checks a proof file through all changes of validators and governors, and its anchor if it has one.
  * @param {Genesis} genesis from `readGenesis`
  * @param {Uint8Array} file
  * @param {Trust} [trust]
  * @returns {Promise<Proof>}
- * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; or UNSUPPORTED
+ * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; UNSUPPORTED; MALFORMED `authorities`
  */
-export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries = [] } = {}) {
+export async function verifyProof(
+  genesis,
+  file,
+  { checkpoint, acceptRecoveries = [], authorities, now = Date.now } = {},
+) {
   check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
-  const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch((cause) => {
+  const witnesses = { authorities: authorities ? readPem(authorities) : [], now: now() };
+  const proof = await checkWithAnchor(trustAnchor(genesis, checkpoint), file, witnesses).catch((cause) => {
     throw new LedgerError('BAD_PROOF', cause.message, { cause });
   });
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
@@ -183,4 +213,33 @@ export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries 
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
   return proof;
+}
+
+/**
+ * Gives a proof, however old, the earliest anchor that covers its block, with the renewals that there are now.
+ * @param {Client} client whose trust counts
+ * @param {Uint8Array} file a proof; an anchor that it has is replaced
+ * @param {{above?: number | string}} [options] `above` passes over the anchors of up to that size
+ * @returns {Promise<Proof>} with the `anchor`, and the new `file`
+ * @throws {LedgerError} NOT_ANCHORED_YET; ANCHOR_UNAVAILABLE if this node cannot ever give one; or as `verifyProof` does
+ */
+export async function addAnchor(client, file, { above = 0 } = {}) {
+  const { proof } = splitAnchor(file);
+  const { height } = await verifyProof(client.genesis, proof, client.trust);
+  const anchor = await client.bytes(`/v1/proofs/anchors/${height}?above=${Number(above)}`);
+  const anchored = await verifyProof(client.genesis, join(proof, anchor), client.trust);
+  checkProven(anchored.anchor, 'the gateway has sent no anchor');
+  return anchored;
+}
+
+/**
+ * Whether the ledger behind a gateway still begins with the history of an older anchor. Its validators attest the answer.
+ * @param {Client} client
+ * @param {Anchor} anchor of a verified proof
+ * @returns {Promise<{isExtended: boolean, proof: Proof}>} if it is not, keep both proofs as evidence
+ * @throws {LedgerError} NOT_FINAL_YET if the ledger there is shorter than the anchor; or as `verifyProof` does
+ */
+export async function compareHistory(client, { size, root }) {
+  const proof = await client.proveBlock(size);
+  return { isExtended: proof.historyRoot === root, proof };
 }

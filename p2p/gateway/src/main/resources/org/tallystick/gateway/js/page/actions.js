@@ -14,7 +14,14 @@ export const UNAUTHORIZED = 401;
 export const FORBIDDEN = 403;
 
 /** These reasons need no technical detail and no alarm. */
-const ORDINARY_REASONS = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'CHANGED', 'NOT_OWN_GOVERNOR'];
+const ORDINARY_REASONS = [
+  'NO_STATEMENT',
+  'NO_PROJECTION',
+  'INDETERMINATE',
+  'CHANGED',
+  'NOT_OWN_GOVERNOR',
+  'NOT_ANCHORED_YET',
+];
 
 /** How long the browser gets to start a download. */
 const DOWNLOAD_LIFETIME_MILLIS = 60_000;

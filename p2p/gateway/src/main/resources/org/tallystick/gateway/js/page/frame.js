@@ -89,7 +89,8 @@ function pauseButton() {
 
 function footerRow() {
   const ledgerId = el('span', `${t('frame.ledgerId')}: `, el('code', session.client.chainId));
-  return el('div.row.between', ledgerId, link('trust', t('trust.title')), pauseButton());
+  const links = [link('proof', t('proof.fileTitle')), link('trust', t('trust.title'))];
+  return el('div.row.between', ledgerId, links, pauseButton());
 }
 
 /** @param {{isConnected: boolean}} state without a connection there is nothing to search or to navigate */

@@ -2,6 +2,7 @@
 import { LedgerError } from '../../tallystick.js';
 import { stepEvent } from '../client/orders.js';
 import { actionButton, download, output, recoverySentence } from './actions.js';
+import { anchorNote, anchorOffer } from './anchors.js';
 import { card, el, link, note, quotedNames } from './elements.js';
 import { number, time } from './formats.js';
 import { session } from './session.js';
@@ -26,8 +27,8 @@ function finalitySentence({ height, time: instant, signers, validators }) {
 }
 
 function trustSentence() {
-  const anchor = t(session.client.trust.checkpoint ? 'proof.restsOnCheckpoint' : 'proof.restsOnGenesis');
-  return el('p', el('small', `${t('proof.ledger')} ${anchor} `, link('trust', t('trust.title'))));
+  const basis = t(session.client.trust.checkpoint ? 'proof.restsOnCheckpoint' : 'proof.restsOnGenesis');
+  return el('p', el('small', `${t('proof.ledger')} ${basis} `, link('trust', t('trust.title'))));
 }
 
 /**
@@ -45,7 +46,7 @@ export function hadNoEffect({ status = 'SUCCEEDED', events = [] }) {
  */
 export function provenNote(proof, ...claim) {
   const hasFailed = hadNoEffect(proof);
-  return note(
+  const proven = note(
     hasFailed ? 'warn' : 'good',
     el('strong', t(hasFailed ? 'proof.checkedFailure' : 'proof.checked')),
     finalitySentence(proof),
@@ -54,6 +55,7 @@ export function provenNote(proof, ...claim) {
     trustSentence(),
     el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('proof.download')),
   );
+  return el('div', proven, proof.anchor && anchorNote(proof.anchor), anchorOffer(proof));
 }
 
 /**

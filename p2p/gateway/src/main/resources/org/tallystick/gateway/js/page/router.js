@@ -15,6 +15,7 @@ import { nodesScreen } from './screens/nodes.js';
 import { obstacleScreen } from './screens/obstacle.js';
 import { overviewScreen } from './screens/overview.js';
 import { privacyScreen } from './screens/privacy.js';
+import { proofFileScreen } from './screens/proof-file.js';
 import { compareScreen, releaseScreen } from './screens/release.js';
 import { rowsScreen } from './screens/rows.js';
 import { searchScreen } from './screens/search.js';
@@ -49,6 +50,7 @@ const SCREENS = new Map(
     key: keyScreen,
     search: searchScreen,
     trust: trustScreen,
+    proof: proofFileScreen,
   }),
 );
 

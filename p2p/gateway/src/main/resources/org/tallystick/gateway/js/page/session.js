@@ -196,6 +196,15 @@ export function forgetRecoveries() {
   localStorage.removeItem('recoveries');
 }
 
+/** @param {string} pem the certificates of the time-stamping authorities to trust from now on, besides the earlier ones */
+export function trustAuthorities(pem) {
+  localStorage.authorities = `${localStorage.authorities ?? ''}${pem}\n`;
+}
+
+export function forgetAuthorities() {
+  localStorage.removeItem('authorities');
+}
+
 /**
  * What the user of this browser trusts on a ledger. It is read at each use, so a change in one tab holds in all.
  * @param {string} chainId
@@ -209,6 +218,9 @@ export function storedTrust(chainId) {
     },
     get acceptRecoveries() {
       return acceptedRecoveries();
+    },
+    get authorities() {
+      return localStorage.authorities;
     },
   };
 }

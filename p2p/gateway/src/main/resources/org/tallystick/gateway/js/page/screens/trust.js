@@ -1,16 +1,19 @@
-// What this browser trusts when it checks proofs: the genesis or a checkpoint, and the recoveries that its user accepted.
+// What this browser trusts when it checks proofs: the genesis or a checkpoint, recoveries, and time-stamping authorities.
 import { LedgerError, readCheckpoint } from '../../../tallystick.js';
 import { sha256 } from '../../client/bytes.js';
+import { pemOf, readPem } from '../../client/x509.js';
 import { actionButton, idField, output, secondaryButton } from '../actions.js';
 import { card, el, facts, lines, quotedNames } from '../elements.js';
 import { number } from '../formats.js';
 import {
   acceptedRecoveries,
+  forgetAuthorities,
   forgetCheckpoint,
   forgetRecoveries,
   reconnect,
   session,
   storeCheckpoint,
+  trustAuthorities,
 } from '../session.js';
 import { t } from '../texts.js';
 
@@ -62,7 +65,7 @@ function forgetButton(text, forget) {
   return [el('p', button), result];
 }
 
-async function anchorCard() {
+async function basisCard() {
   const { genesis, trust } = session.client;
   if (!trust.checkpoint) {
     return card(t('trust.fromGenesis'), el('p', t('trust.genesisHint')), facts(...configFacts(genesis.config)));
@@ -108,8 +111,46 @@ function recoveriesCard() {
   return card(t('trust.acceptedRecoveries'), lines(ids), forgetButton(t('trust.forgetRecoveries'), forgetRecoveries));
 }
 
+/**
+ * Only the certificates of a file are kept, so a private key that stands in it by mistake is not.
+ * @param {File} file
+ */
+async function certificatesIn(file) {
+  try {
+    return readPem(await file.text())
+      .map(pemOf)
+      .join('');
+  } catch (cause) {
+    throw new LedgerError('BAD_AUTHORITY', /** @type {Error} */ (cause).message, { cause });
+  }
+}
+
+async function authoritiesCard() {
+  const { authorities } = session.client.trust;
+  const trusted = await Promise.all(
+    (authorities ? readPem(authorities) : []).map(async ({ name, encoded }) => [
+      quotedNames([name]),
+      ' SHA-256 ',
+      el('code', await sha256(encoded)),
+    ]),
+  );
+  const file = el('input', { type: 'file', required: true });
+  const result = output();
+  const trustButton = actionButton(t('trust.useAuthority'), result, async () => {
+    trustAuthorities(await certificatesIn([...(file.files ?? [])][0]));
+    reconnect();
+  });
+  return card(
+    t('trust.authorities'),
+    el('p', t('trust.askAuthority')),
+    trusted.length > 0 && [lines(trusted), forgetButton(t('trust.forgetAuthorities'), forgetAuthorities)],
+    el('form', el('label', t('trust.authorityFile'), file), trustButton),
+    result,
+  );
+}
+
 /** @returns {Promise<Screen>} */
 export async function trustScreen() {
-  const content = [el('div.halves', await anchorCard(), newCheckpointCard()), recoveriesCard()];
+  const content = [el('div.halves', await basisCard(), newCheckpointCard()), recoveriesCard(), await authoritiesCard()];
   return { title: t('trust.title'), content };
 }

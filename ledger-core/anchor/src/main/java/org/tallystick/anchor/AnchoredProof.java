@@ -1,0 +1,83 @@
+package org.tallystick.anchor;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence.Lookup;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.Proof;
+
+/**
+ * A proof file, with or without its anchor. The anchor's bytes follow those of the unchanged proof, so it can be added or
+ * replaced years later. Nothing here verifies: give the proof to a {@link org.tallystick.proof.LightClient}, and its result
+ * with the evidence to an {@link AnchorVerifier}.
+ *
+ * @param proof the bytes of a {@link Proof}; empty for a file that has only an anchor
+ * @param evidence empty for a plain proof
+ */
+public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
+    /** Rejects null. */
+    public AnchoredProof {
+        Objects.requireNonNull(proof, "proof");
+        Objects.requireNonNull(evidence, "evidence");
+    }
+
+    /**
+     * Splits a file into its proof and its anchor. A file without an anchor is taken as the proof.
+     *
+     * @throws MalformedException when the file ends as an anchor does, and that cannot be read
+     */
+    public static AnchoredProof read(Bytes file) throws MalformedException {
+        return EvidenceCodec.split(file);
+    }
+
+    /**
+     * Asks a node for the earliest anchor of this proof, or for the renewals of the one that it has. Blocks on the node's disk.
+     * A ledger that has another block or another anchor there gives none: this file is then evidence, and must be kept.
+     *
+     * @throws MalformedException when this file is no proof
+     */
+    public Lookup findAnchor(Ledger ledger) throws MalformedException {
+        return findAnchor(ledger, 0);
+    }
+
+    /** The same {@linkplain AnchorEvidence#find(Ledger, long, long) among the anchors of more blocks}. */
+    public Lookup findAnchor(Ledger ledger, long above) throws MalformedException {
+        BlockHeader block = Proof.read(proof).subject();
+        if (!block.chainId().equals(ledger.chainId())) {
+            return new Lookup.Unavailable(
+                    "the proof is of the ledger " + block.chainId() + ", not " + ledger.chainId());
+        }
+        long ownSize = evidence.isPresent() ? evidence.get().history().size() : 0;
+        Lookup lookup = AnchorEvidence.find(ledger, block.height(), Math.max(above, ownSize - 1));
+        if (!(lookup instanceof Lookup.Found found)) {
+            return lookup;
+        }
+        try {
+            found.evidence().requireCovers(block);
+        } catch (MalformedException e) {
+            return new Lookup.Unavailable(e.getMessage() + " of this ledger; keep the file");
+        }
+        if (above < ownSize
+                && !found.evidence().checkpoint().equals(evidence.orElseThrow().checkpoint())) {
+            return new Lookup.Unavailable("this ledger does not have the anchor that the file has; keep the file");
+        }
+        return found;
+    }
+
+    /** The same proof with this anchor, in place of any that it has. */
+    public AnchoredProof with(AnchorEvidence other) {
+        return new AnchoredProof(proof, Optional.of(other));
+    }
+
+    /** The file; see {@code ledger-core/docs/reference/anchored-proofs.md}. */
+    public Bytes toBytes() {
+        return new CanonicalWriter(proof.size())
+                .raw(proof)
+                .raw(evidence.map(AnchorEvidence::toBytes).orElse(Bytes.EMPTY))
+                .toBytes();
+    }
+}

@@ -1,0 +1,117 @@
+package org.tallystick.anchor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence.Covered;
+import org.tallystick.anchor.AnchorEvidence.Lookup;
+import org.tallystick.anchor.AnchorEvidence.Renewal;
+import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.contracts.anchors.Anchors.Entry;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+
+/**
+ * Puts the anchor of a block together from the state and the history tree, neither of which is ever pruned. The log of stamps
+ * only grows, so its queries need no common height. For one thread; blocks.
+ */
+final class EvidenceFinder {
+    /** Bounds the work for one request, whatever an anchorer has sent. */
+    private static final int MAX_RENEWALS_READ = 16 * Anchors.MAX_NUMBERS;
+
+    private final Ledger ledger;
+
+    /** Not the node's: it may have the contract only as code on the ledger. */
+    private final ContractCodec codec = new Anchors().codec();
+
+    EvidenceFinder(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    Lookup find(long height, long above) {
+        if (ledger.state().versions(codec.id()).join().isEmpty()) {
+            return new Lookup.Unavailable(
+                    "this ledger has no contract " + codec.id().name() + ", and so no anchors");
+        }
+        List<Entry> receipts = earliestReceipts(Math.max(height, above));
+        if (receipts.isEmpty()) {
+            return new Lookup.NotYet("no witness has fixed block " + height + " yet"
+                    + (above > height ? " in an anchor of more than " + above + " blocks" : ""));
+        }
+        long size = receipts.get(0).anchor().orElseThrow();
+        Optional<List<Hash>> path = ledger.chain().historyPath(height, size).join();
+        if (path.isEmpty()) {
+            return new Lookup.Unavailable("this node began with a snapshot and lacks the history at block " + height
+                    + "; ask a node that was there before");
+        }
+        return new Lookup.Found(new AnchorEvidence(
+                ask(new Anchors.AnchorOf(size)).orElseThrow().note(),
+                path.get(),
+                receipts.stream().map(EvidenceFinder::receiptOf).toList(),
+                renewalsOf(receipts)));
+    }
+
+    private List<Entry> earliestReceipts(long height) {
+        List<Entry> receipts = new ArrayList<>();
+        for (long number : ask(new Anchors.Covering(height, Optional.empty()))) {
+            Entry entry = entry(number);
+            if (!receipts.isEmpty() && !entry.anchor().equals(receipts.get(0).anchor())) {
+                break;
+            }
+            receipts.add(entry);
+        }
+        return receipts;
+    }
+
+    private List<Renewal> renewalsOf(List<Entry> receipts) {
+        RenewalChoice choice =
+                RenewalChoice.of(receipts, renewalsAfter(receipts.get(0).number()));
+        return choice.renewals().stream()
+                .map(renewal -> withPaths(renewal, choice))
+                .toList();
+    }
+
+    private List<Entry> renewalsAfter(long number) {
+        List<Entry> renewals = new ArrayList<>();
+        List<Long> page = ask(new Anchors.RenewalsAfter(number));
+        while (!page.isEmpty() && renewals.size() < MAX_RENEWALS_READ) {
+            page.forEach(next -> renewals.add(entry(next)));
+            page = ask(new Anchors.RenewalsAfter(page.get(page.size() - 1)));
+        }
+        return renewals;
+    }
+
+    private Renewal withPaths(Entry renewal, RenewalChoice choice) {
+        List<Covered> covered = new ArrayList<>();
+        for (Entry earlier : choice.renewedBy(renewal)) {
+            List<Hash> path =
+                    ask(new Anchors.PathOf(earlier.number(), renewal.renews())).path();
+            covered.add(new Covered(choice.positionOf(earlier), earlier.number(), path));
+        }
+        Hash root = ask(new Anchors.PathOf(0, renewal.renews())).root();
+        return new Renewal(receiptOf(renewal), renewal.renews(), root, covered);
+    }
+
+    private static WitnessReceipt receiptOf(Entry entry) {
+        return new WitnessReceipt(entry.stamp().kind(), entry.stamp().evidence());
+    }
+
+    private Entry entry(long number) {
+        return ask(new Anchors.EntryOf(number)).orElseThrow();
+    }
+
+    private <R> R ask(Query<R> query) {
+        try {
+            return codec.answer(
+                    query,
+                    ledger.state().queryHere(codec.id(), codec.encode(query)).resultOrThrow());
+        } catch (MalformedException e) {
+            throw new LedgerException("the answer to " + query + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

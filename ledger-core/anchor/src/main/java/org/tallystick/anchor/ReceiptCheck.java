@@ -1,0 +1,86 @@
+package org.tallystick.anchor;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence.Covered;
+import org.tallystick.anchor.AnchorEvidence.Renewal;
+import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
+import org.tallystick.anchor.WitnessTrust.Confirmed;
+import org.tallystick.anchor.WitnessTrust.Finding;
+import org.tallystick.anchor.WitnessTrust.Unchecked;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.MerkleProofs;
+import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.model.Hash;
+
+/**
+ * Checks the receipts of an anchor through their renewals, as in RFC 4998, section 5.3. The key of an ended certificate may have
+ * leaked, and can then stamp any date. So a stamp counts after its end only if a stamp that counts has covered it before.
+ */
+record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
+    /**
+     * One finding for each receipt of the checkpoint.
+     *
+     * @throws MalformedException when a renewal is not of a receipt that it names
+     */
+    List<Finding> findings(Instant now) throws MalformedException {
+        checkPaths();
+        Hash digest = Sha256.hash(evidence.checkpoint());
+        List<Finding> own = new ArrayList<>();
+        evidence.receipts().forEach(receipt -> own.add(check(receipt, digest)));
+        evidence.renewals().forEach(renewal -> own.add(check(renewal.receipt(), renewal.root())));
+
+        int receipts = evidence.receipts().size();
+        List<Finding> renewed = new ArrayList<>(own);
+        for (int position = own.size() - 1; position >= receipts; position--) {
+            for (Covered covered : evidence.renewals().get(position - receipts).covered()) {
+                if (renewed.get(position) instanceof Confirmed renewal
+                        && own.get(covered.position()) instanceof Confirmed earlier
+                        && !renewal.time().isAfter(endOf(earlier))) {
+                    renewed.set(covered.position(), prolonged((Confirmed) renewed.get(covered.position()), renewal));
+                }
+            }
+        }
+        return renewed.subList(0, receipts).stream()
+                .map(finding -> asOf(now, finding))
+                .toList();
+    }
+
+    private void checkPaths() throws MalformedException {
+        List<WitnessReceipt> earlier = new ArrayList<>(evidence.receipts());
+        for (Renewal renewal : evidence.renewals()) {
+            for (Covered covered : renewal.covered()) {
+                Hash leaf = MerkleTree.leafHash(earlier.get(covered.position()).bytes());
+                if (!MerkleProofs.verifyInclusion(
+                        leaf, covered.index(), renewal.size(), covered.path(), renewal.root())) {
+                    throw new MalformedException("a renewal is not of the receipt that it names");
+                }
+            }
+            earlier.add(renewal.receipt());
+        }
+    }
+
+    private Finding check(WitnessReceipt receipt, Hash digest) {
+        return witnesses.check(receipt.kind(), receipt.bytes(), digest);
+    }
+
+    private static Confirmed prolonged(Confirmed stamp, Confirmed renewal) {
+        Optional<Instant> end = endOf(renewal).isAfter(endOf(stamp)) ? renewal.validUntil() : stamp.validUntil();
+        return new Confirmed(stamp.witness(), stamp.time(), end);
+    }
+
+    private static Finding asOf(Instant now, Finding finding) {
+        if (finding instanceof Confirmed stamp && now.isAfter(endOf(stamp))) {
+            return new Unchecked("the stamp of " + stamp.witness() + " at " + stamp.time() + " was good until "
+                    + endOf(stamp) + ", and this file has no trusted renewal of it; add the anchor again");
+        }
+        return finding;
+    }
+
+    private static Instant endOf(Confirmed stamp) {
+        return stamp.validUntil().orElse(Instant.MAX);
+    }
+}

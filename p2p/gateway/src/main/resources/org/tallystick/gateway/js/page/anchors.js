@@ -1,0 +1,61 @@
+// Shows what witnesses outside the ledger say of a proof, and fetches their anchor.
+import { addAnchor } from '../../tallystick.js';
+import { actionButton, download, output } from './actions.js';
+import { el, link, note, quotedNames } from './elements.js';
+import { number, time } from './formats.js';
+import { session, shownSchema } from './session.js';
+import { phrase, t } from './texts.js';
+
+/** @import { Anchor, Proof } from '../../tallystick.js' */
+/** @import { Testimony } from '../client/anchors.js' */
+
+/** @param {string} kind as the file has it */
+function kindName(kind) {
+  if (kind === 'rfc3161' || kind === 'ethereum') {
+    return t(kind === 'rfc3161' ? 'anchor.timeStamp' : 'anchor.ethereum');
+  }
+  return quotedNames([kind]);
+}
+
+/** @param {Testimony} receipt */
+function receiptSentence({ status, kind, witness = '', time: stamped = '', validUntil = '', reason }) {
+  if (status === 'CONFIRMED' || status === 'LAPSED') {
+    const values = { witness: quotedNames([witness]), time: time(stamped), end: time(validUntil) };
+    return el('p', status === 'LAPSED' ? phrase('anchor.lapsed', values) : phrase('anchor.confirmed', values));
+  }
+  const values = { kind: kindName(kind) };
+  const sentence = status === 'REFUTED' ? phrase('anchor.refuted', values) : phrase('anchor.unchecked', values);
+  return el('p', sentence, ' ', el('small', { lang: 'en' }, `(${reason})`));
+}
+
+/** @param {Anchor} anchor */
+export function anchorNote({ size, existedBy, receipts }) {
+  const earliest = receipts.find((receipt) => receipt.status === 'CONFIRMED' && receipt.time === existedBy);
+  const headline = existedBy
+    ? phrase('anchor.existedBy', { time: time(existedBy), witness: quotedNames([earliest?.witness ?? '']) })
+    : t('anchor.unconfirmed');
+  return note(
+    existedBy ? 'good' : 'warn',
+    el('strong', headline),
+    el('p', phrase('anchor.size', { size: number(size) })),
+    receipts.map(receiptSentence),
+    el('p', el('small', link('trust', t('trust.authorities')))),
+  );
+}
+
+/**
+ * A button that fetches the anchor of a proof, on a ledger that has anchors.
+ * @param {Proof} proof
+ */
+export function anchorOffer(proof) {
+  if (!shownSchema('anchors')) {
+    return null;
+  }
+  const result = output();
+  const fetchAnchor = async () => {
+    const { anchor, file } = await addAnchor(session.client, proof.file);
+    const save = () => download(`block-${proof.height}.proof`, file);
+    return [anchor && anchorNote(anchor), el('p', el('button', { onclick: save }, t('anchor.download')))];
+  };
+  return [el('p', actionButton(t(proof.anchor ? 'anchor.renew' : 'anchor.add'), result, fetchAnchor, false)), result];
+}

@@ -1,0 +1,71 @@
+// Checks a proof file that the reader has kept, and whether this ledger still extends its anchor. The file is not sent.
+import { LedgerError, compareHistory, verifyProof } from '../../../tallystick.js';
+import { actionButton, download, output, secondaryButton } from '../actions.js';
+import { card, el, note } from '../elements.js';
+import { number } from '../formats.js';
+import { provenNote } from '../proofs.js';
+import { session } from '../session.js';
+import { phrase, t } from '../texts.js';
+
+/** @import { Anchor, Proof } from '../../../tallystick.js' */
+/** @import { Screen } from '../router.js' */
+
+/** @param {Anchor} anchor */
+async function comparison(anchor) {
+  const values = { size: number(anchor.size) };
+  try {
+    const { isExtended, proof } = await compareHistory(session.client, anchor);
+    if (isExtended) {
+      return note('good', phrase('history.extended', values));
+    }
+    const save = () => download(`block-${proof.height}.proof`, proof.file);
+    return note(
+      'bad',
+      el('p', phrase('history.differs', values)),
+      el('button', { onclick: save }, t('proof.download')),
+    );
+  } catch (error) {
+    if (/** @type {LedgerError} */ (error).reason === 'NOT_FINAL_YET') {
+      return note('bad', phrase('history.shorter', values));
+    }
+    throw error;
+  }
+}
+
+/** @param {Anchor} anchor */
+function comparisonOffer(anchor) {
+  const result = output();
+  return [
+    el(
+      'p',
+      secondaryButton(t('history.compare'), result, () => comparison(anchor)),
+    ),
+    result,
+  ];
+}
+
+/** @param {Proof} proof */
+function contents({ transactions, values }) {
+  const counts = { transactions: number(transactions.length), values: number(values.length) };
+  return el('p', phrase('proof.fileContents', counts));
+}
+
+/** @param {File} file */
+async function checkFile(file) {
+  const { genesis, trust } = session.client;
+  const proof = await verifyProof(genesis, new Uint8Array(await file.arrayBuffer()), trust).catch((cause) => {
+    throw cause.reason === 'BAD_PROOF' ? new LedgerError('BAD_PROOF_FILE', cause.message, { cause }) : cause;
+  });
+  const { status } = proof.receipts.find((receipt) => receipt.status !== 'SUCCEEDED') ?? {};
+  const events = proof.receipts.flatMap((receipt) => receipt.events);
+  return [provenNote({ ...proof, status, events }, contents(proof)), proof.anchor && comparisonOffer(proof.anchor)];
+}
+
+/** @returns {Promise<Screen>} */
+export async function proofFileScreen() {
+  const file = el('input', { type: 'file', required: true });
+  const result = output();
+  const checkButton = actionButton(t('proof.checkFile'), result, () => checkFile([...(file.files ?? [])][0]));
+  const form = el('form', el('label', t('proof.file'), file), checkButton);
+  return { title: t('proof.fileTitle'), content: card(null, el('p', t('proof.fileHint')), form, result) };
+}
