@@ -1,38 +1,83 @@
 // Computes a QR code in the browser (ISO/IEC 18004), so that a phone needs no connection for it and no server sees it.
-// It knows only what the town needs: bytes, four sizes and one mask.
+// It knows only what the town needs: four sizes for bytes, all sizes at level M for Base45, and one mask.
 
 /**
  * @typedef {object} Version
- * @property {number} size modules on a side
+ * @property {number} number from 1 to 40
  * @property {number} format the level of error correction with mask 0, the chequerboard, and their check bits
  * @property {number} blocks
- * @property {number} dataBytes in each block
  * @property {number} checkBytes in each block
- * @property {number[]} alignments the rows and columns of the alignment patterns
- * @property {number} [information] the 18 bits that name a version from 7
  */
 
 const LOW = 0x77c4;
 const MEDIUM = 0x5412;
 
+/** The standard's table 9 for level M. From version 22 each block has 28 check bytes. */
+const MEDIUM_BLOCKS = [
+  1, 1, 1, 2, 2, 4, 4, 4, 5, 5, 5, 8, 9, 9, 10, 10, 11, 13, 14, 16, 17, 17, 18, 20, 21, 23, 25, 26, 28, 29, 31, 33, 35,
+  37, 38, 40, 43, 45, 47, 49,
+];
+const MEDIUM_CHECK_BYTES = [10, 16, 26, 18, 24, 16, 18, 22, 22, 26, 30, 22, 22, 24, 24, 28, 28, 26, 26, 26, 26];
+
+/** @type {Version[]} */
+const MEDIUM_VERSIONS = MEDIUM_BLOCKS.map((blocks, index) => ({
+  number: index + 1,
+  format: MEDIUM,
+  blocks,
+  checkBytes: MEDIUM_CHECK_BYTES[index] ?? 28,
+}));
+
 /** @type {Version[]} 2-M for paper, 3-L for paying, 5-M for a letter's address, and 8-L */
-const VERSIONS = [
-  { size: 25, format: MEDIUM, blocks: 1, dataBytes: 28, checkBytes: 16, alignments: [6, 18] },
-  { size: 29, format: LOW, blocks: 1, dataBytes: 55, checkBytes: 15, alignments: [6, 22] },
-  { size: 37, format: MEDIUM, blocks: 2, dataBytes: 43, checkBytes: 24, alignments: [6, 30] },
-  { size: 49, format: LOW, blocks: 2, dataBytes: 97, checkBytes: 24, alignments: [6, 24, 42], information: 0x085bc },
+const BYTE_VERSIONS = [
+  MEDIUM_VERSIONS[1],
+  { number: 3, format: LOW, blocks: 1, checkBytes: 15 },
+  MEDIUM_VERSIONS[4],
+  { number: 8, format: LOW, blocks: 2, checkBytes: 24 },
 ];
 
 const BYTE_MODE = '0100';
+const ALPHANUMERIC_MODE = '0010';
+const ALPHANUMERIC = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';
 const TERMINATOR = '0000';
-const HEADER_BYTES = 2;
+const VERSION_POLYNOMIAL = 0x1f25;
 const PADDING = [0xec, 0x11];
 const FIELD_POLYNOMIAL = 0x11d;
 const TIMING_LINE = 6;
 
-/** @param {number} byte */
-function bitsOf(byte) {
-  return byte.toString(2).padStart(8, '0');
+/**
+ * @param {number} value
+ * @param {number} width
+ */
+function bitsOf(value, width) {
+  return value.toString(2).padStart(width, '0');
+}
+
+/** @param {Version} version */
+function sizeOf({ number }) {
+  return 17 + 4 * number;
+}
+
+/**
+ * @param {Version} version
+ * @returns {number[]} the rows and columns of the alignment patterns
+ */
+function alignmentsOf(version) {
+  const count = version.number === 1 ? 0 : Math.floor(version.number / 7) + 2;
+  const last = sizeOf(version) - 7;
+  const step = version.number === 32 ? 26 : 2 * Math.ceil((last - TIMING_LINE) / (count - 1) / 2);
+  return Array.from({ length: count }, (_, index) => (index === 0 ? TIMING_LINE : last - (count - 1 - index) * step));
+}
+
+/**
+ * @param {Version} version
+ * @returns {number} its 18 bits, the last 12 of which check the first 6
+ */
+function informationOf({ number }) {
+  let rest = number;
+  for (let bit = 0; bit < 12; bit++) {
+    rest = (rest << 1) ^ ((rest >> 11) * VERSION_POLYNOMIAL);
+  }
+  return (number << 12) | rest;
 }
 
 /**
@@ -69,21 +114,23 @@ function checkBytesOf(data, count) {
 }
 
 /**
- * @param {number[]} bytes
+ * @param {string} message the bits of mode, length and content
+ * @param {number} dataBytes of all blocks; the last blocks are one longer if that does not divide
  * @param {Version} version
  * @returns {string} the bits in the order in which they are placed
  */
-function encode(bytes, { blocks, dataBytes, checkBytes }) {
-  const message = BYTE_MODE + [bytes.length, ...bytes].map(bitsOf).join('') + TERMINATOR;
-  const data = (message.match(/.{8}/g) ?? []).map((bits) => parseInt(bits, 2));
-  data.push(...Array.from({ length: blocks * dataBytes - data.length }, (_, index) => PADDING[index % 2]));
+function encode(message, dataBytes, { blocks, checkBytes }) {
+  const bytes = (message + TERMINATOR).match(/.{1,8}/g) ?? [];
+  const data = bytes.slice(0, dataBytes).map((bits) => parseInt(bits.padEnd(8, '0'), 2));
+  data.push(...Array.from({ length: dataBytes - data.length }, (_, index) => PADDING[index % 2]));
   const dataBlocks = Array.from({ length: blocks }, (_, block) =>
-    data.slice(block * dataBytes, (block + 1) * dataBytes),
+    data.splice(0, Math.floor(data.length / (blocks - block))),
   );
   const checkBlocks = dataBlocks.map((block) => checkBytesOf(block, checkBytes));
   /** @param {number[][]} parts */
-  const interleave = (parts) => parts[0].flatMap((_, index) => parts.map((part) => part[index]));
-  return [...interleave(dataBlocks), ...interleave(checkBlocks)].map(bitsOf).join('');
+  const interleave = (parts) =>
+    parts[blocks - 1].flatMap((_, index) => parts.flatMap((part) => part.slice(index, index + 1)));
+  return [...interleave(dataBlocks), ...interleave(checkBlocks)].map((byte) => bitsOf(byte, 8)).join('');
 }
 
 /**
@@ -94,18 +141,21 @@ function encode(bytes, { blocks, dataBytes, checkBytes }) {
  * @param {boolean[]} rings whether each is dark, from the centre
  */
 function drawRings(grid, row, column, rings) {
-  grid.forEach((line, y) =>
-    line.forEach((module, x) => {
-      line[x] = rings[Math.max(Math.abs(y - row), Math.abs(x - column))] ?? module;
-    }),
-  );
+  const reach = rings.length - 1;
+  for (let y = Math.max(0, row - reach); y <= Math.min(grid.length - 1, row + reach); y++) {
+    for (let x = Math.max(0, column - reach); x <= Math.min(grid.length - 1, column + reach); x++) {
+      grid[y][x] = rings[Math.max(Math.abs(y - row), Math.abs(x - column))];
+    }
+  }
 }
 
 /**
  * @param {Version} version
  * @returns {(boolean | undefined)[][]} undefined where data goes
  */
-function fixedPatterns({ size, format, alignments, information }) {
+function fixedPatterns(version) {
+  const size = sizeOf(version);
+  const alignments = alignmentsOf(version);
   const grid = Array.from({ length: size }, () => Array(size).fill(undefined));
   const last = size - 1;
   const finder = [true, true, false, true, false];
@@ -125,13 +175,13 @@ function fixedPatterns({ size, format, alignments, information }) {
   const rowsOfFormat = [...besideFinder, ...[6, 5, 4, 3, 2, 1, 0].map((back) => last - back)];
   const columnsOfFormat = [...[0, 1, 2, 3, 4, 5, 6, 7].map((back) => last - back), 7, 5, 4, 3, 2, 1, 0];
   rowsOfFormat.forEach((row, bit) => {
-    grid[row][8] = ((format >> bit) & 1) === 1;
+    grid[row][8] = ((version.format >> bit) & 1) === 1;
     grid[8][columnsOfFormat[bit]] = grid[row][8];
   });
   grid[size - 8][8] = true;
-  for (let bit = 0; information && bit < 18; bit++) {
+  for (let bit = 0; version.number >= 7 && bit < 18; bit++) {
     const [near, far] = [Math.floor(bit / 3), size - 11 + (bit % 3)];
-    grid[near][far] = ((information >> bit) & 1) === 1;
+    grid[near][far] = ((informationOf(version) >> bit) & 1) === 1;
     grid[far][near] = grid[near][far];
   }
   return grid;
@@ -143,12 +193,53 @@ function fixedPatterns({ size, format, alignments, information }) {
  */
 export function qrPattern(text) {
   const bytes = [...new TextEncoder().encode(text)];
-  const version = VERSIONS.find(({ blocks, dataBytes }) => bytes.length + HEADER_BYTES <= blocks * dataBytes);
-  if (!version) {
-    throw new Error(`${bytes.length} bytes do not fit a QR code`);
+  const message = BYTE_MODE + [bytes.length, ...bytes].map((byte) => bitsOf(byte, 8)).join('');
+  return smallestCode(BYTE_VERSIONS, () => message);
+}
+
+/**
+ * The smallest code at level M for a text in Base45, whose characters take 5.5 bits each.
+ * @param {string} text at most 3,391 characters
+ * @returns {boolean[][]} as `qrPattern`
+ */
+export function alphanumericQrPattern(text) {
+  const values = [...text].map((character) => ALPHANUMERIC.indexOf(character));
+  if (values.includes(-1)) {
+    throw new Error('the text has a character that Base45 lacks');
   }
-  const grid = fixedPatterns(version);
-  const bits = encode(bytes, version);
+  let content = '';
+  for (let index = 0; index < values.length; index += 2) {
+    const [first, second] = values.slice(index, index + 2);
+    content += second === undefined ? bitsOf(first, 6) : bitsOf(first * ALPHANUMERIC.length + second, 11);
+  }
+  return smallestCode(MEDIUM_VERSIONS, ({ number }) => {
+    const lengthBits = 9 + (number >= 10 ? 2 : 0) + (number >= 27 ? 2 : 0);
+    return ALPHANUMERIC_MODE + bitsOf(values.length, lengthBits) + content;
+  });
+}
+
+/**
+ * @param {Version[]} versions from small to large
+ * @param {(version: Version) => string} messageFor
+ */
+function smallestCode(versions, messageFor) {
+  for (const version of versions) {
+    const grid = fixedPatterns(version);
+    const freeModules = grid.flat().filter((module) => module === undefined).length;
+    const dataBytes = Math.floor(freeModules / 8) - version.blocks * version.checkBytes;
+    const message = messageFor(version);
+    if (message.length <= 8 * dataBytes) {
+      return placeBits(grid, encode(message, dataBytes, version));
+    }
+  }
+  throw new Error('the bytes of the text do not fit a QR code');
+}
+
+/**
+ * @param {(boolean | undefined)[][]} grid
+ * @param {string} bits
+ */
+function placeBits(grid, bits) {
   const columns = [...grid.keys()].filter((column) => column !== TIMING_LINE).reverse();
   let placed = 0;
   for (let pair = 0; 2 * pair < columns.length; pair++) {

@@ -1,6 +1,6 @@
 // Draws QR codes without the server, which must not learn what they hold.
 import { svg } from '../kit/kit.js';
-import { qrPattern } from './qr-pattern.js';
+import { alphanumericQrPattern, qrPattern } from './qr-pattern.js';
 import { t } from './texts.js';
 
 /** The light modules around a code. */
@@ -11,7 +11,19 @@ const MARGIN = 4;
  * @returns {SVGElement}
  */
 export function qrPicture(text) {
-  const rows = qrPattern(text);
+  return draw(qrPattern(text));
+}
+
+/**
+ * @param {string} text in Base45, such as a certificate
+ * @returns {SVGElement}
+ */
+export function base45Picture(text) {
+  return draw(alphanumericQrPattern(text));
+}
+
+/** @param {boolean[][]} rows */
+function draw(rows) {
   const side = rows.length + 2 * MARGIN;
   const squares = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
   const picture = { class: 'qr', role: 'img', 'aria-label': t('qr.label'), 'shape-rendering': 'crispEdges' };
