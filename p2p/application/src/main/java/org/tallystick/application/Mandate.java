@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract.Shelf;
@@ -27,6 +28,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Values;
@@ -40,6 +42,7 @@ public final class Mandate {
     private static final int SEVEN_YEARS_IN_DAYS = 2_557;
 
     private final String organisation;
+    private final AccountId service;
     private final List<PublicKey> holders;
     private final boolean hasMembers;
     private final List<Call<?>> rights = new ArrayList<>();
@@ -59,6 +62,7 @@ public final class Mandate {
     private Mandate(String organisation, AccountId service, List<PublicKey> holders, boolean hasMembers) {
         this.hasMembers = hasMembers;
         this.organisation = organisation;
+        this.service = service;
         this.holders = List.copyOf(holders);
         this.listedHolders = this.holders;
         account(service, DossierContract.CLERK);
@@ -171,8 +175,14 @@ public final class Mandate {
     }
 
     /** Lets the service of another organisation read the listed dossiers. Its own mandate must have been decided before. */
-    public Mandate auditor(AccountId service) {
-        grant(service, DossierContract.INSPECTOR);
+    public Mandate auditor(AccountId otherService) {
+        grant(otherService, DossierContract.INSPECTOR);
+        return this;
+    }
+
+    /** Gives the service a further role in the organisation's scope, up to an amount. It must be one that is safe in one hand. */
+    public Mandate serviceRole(String role, Amount upTo) {
+        rights.add(new Grant(new Holder(role, service, organisation), new Terms(Optional.empty(), upTo)));
         return this;
     }
 

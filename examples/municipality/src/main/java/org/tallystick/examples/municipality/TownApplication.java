@@ -18,6 +18,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.notary.Notary;
 import org.tallystick.crypto.Signer;
@@ -122,13 +123,13 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Notary());
+        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Certificates(), new Notary());
     }
 
     @Override
     protected List<Option> ownOptions() {
         return Stream.of(
-                        List.of(TownSubject.OPTION, TrialPlace.OPTION),
+                        List.of(TownSubject.OPTION, TrialPlace.OPTION, CertificatesPart.KEYS),
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,

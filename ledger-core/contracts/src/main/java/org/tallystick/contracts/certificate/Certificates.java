@@ -1,5 +1,7 @@
 package org.tallystick.contracts.certificate;
 
+import java.time.Instant;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.Bytes;
 
 /**
@@ -46,5 +48,15 @@ public final class Certificates extends CertificateRecords {
         query(LatestOf.class, (of, state) -> tables.latestKind(state, of.name()));
         query(KeyOf.class, (of, state) -> tables.keys().get(state, of.key()));
         query(NumberOf.class, (of, state) -> tables.numbers().get(state, of.point()));
+    }
+
+    /** Throws the {@link Flawed} that {@link Define} would, so that a service can ask before two persons sign. */
+    public static void checkForm(Definition definition) throws ContractRevert {
+        CertificateForm.check(definition);
+    }
+
+    /** The same for {@link AdmitKey}. */
+    public static void checkForm(KeyTerms terms, Instant now) throws ContractRevert {
+        CertificateForm.check(terms, now);
     }
 }

@@ -1,19 +1,119 @@
 package org.tallystick.examples.municipality.certificates;
 
-import org.tallystick.application.Application.Definition;
+import java.time.Duration;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.Kit;
 import org.tallystick.application.Mandate;
+import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseExpiredCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateKinds;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListIssuerKeys;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
+import org.tallystick.model.Amount;
+import org.tallystick.node.NodeApplication.Option;
 
-/** Certificates: their kinds, requests, issuing, revoking, and the issuer's keys. */
+/**
+ * Certificates: their kinds, requests, issuing, revoking, and the issuer's keys. One officer issues and revokes, as at a counter.
+ * What decides whether checkers believe the town is an order of two. {@code docs/certificates.md} has the steps and the limits.
+ */
 public final class CertificatesPart {
+    /** The setting for the folder of the issuer's private keys. */
+    public static final Option KEYS =
+            new Option("certificate-keys", "certificate-keys", "The folder of the private keys that sign certificates");
+
+    /** Below the address of the pages: {@code /knowledge}, {@code /status/KEY} and {@code /kinds/KIND}. */
+    public static final String PUBLIC_PATH = "public/certificates";
+
+    /** All that one key of the service ever revokes, and so all that its thief can. The governors can raise it. */
+    static final long MAX_REVOCATIONS = 20_000;
+
+    /** No limit that all strangers share, since one of them could use it up. */
+    private static final Access EVERY_KEY = Access.of(caller -> true);
+
+    private static final Access ASKERS = EVERY_KEY.eachAtMost(10);
+    private static final Duration UPKEEP_PAUSE = Duration.ofMinutes(1);
+
     private CertificatesPart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Definition application) {}
+    public static void install(Organisation organisation, Application.Definition application) {
+        Kit kit = organisation.kit();
+        KeyFolder folder = new KeyFolder(application.setup().values().path(KEYS.key()));
+        IssuerKeys keys = new IssuerKeys(organisation, folder);
+        String address = organisation.publicUrl().resolve(PUBLIC_PATH).toString();
+        Issuing issuing = new Issuing(kit, keys);
+        installKinds(new KindOrders(organisation), application);
+        installKeys(keys, new KeyOrders(kit, keys, address), application);
+        installIssuing(issuing, new CertificateRequests(kit, issuing), application);
+        installRegister(new CertificateRegister(kit), application);
+        application.publish("certificates", new PublicLists(kit, keys, address)::at);
+        CertificateUpkeep upkeep = new CertificateUpkeep(kit, keys);
+        application.every(UPKEEP_PAUSE, upkeep::run);
+        application.warnings(upkeep::warnings);
+    }
+
+    private static void installKinds(KindOrders kinds, Application.Definition application) {
+        application.order(kinds.kind());
+        application.read(ListCertificateKinds.class, EVERY_KEY, (asked, request) -> kinds.list());
+        application.write(DefineCertificateKind.class, Town.OFFICERS, kinds::define);
+    }
+
+    private static void installKeys(IssuerKeys keys, KeyOrders orders, Application.Definition application) {
+        orders.kinds().forEach(application::order);
+        application.read(ListIssuerKeys.class, Town.OFFICERS, (asked, request) -> keys.list());
+        application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.make());
+        application.write(AdmitIssuerKey.class, Town.OFFICERS, orders::admit);
+        application.act(RetireIssuerKey.class, Town.OFFICERS, keys::retire);
+        application.act(ReportKeyStolen.class, Town.OFFICERS, keys::reportStolen);
+        application.write(VouchForCertificates.class, Town.OFFICERS, orders::vouch);
+    }
+
+    private static void installIssuing(
+            Issuing issuing, CertificateRequests requests, Application.Definition application) {
+        application.keep(CertificateRequest.KIND);
+        application.keep(CertificateDossier.KIND);
+        application.keep(SerialNumbers.KIND);
+        application.write(AskForCertificate.class, ASKERS, requests::ask);
+        application.read(CollectCertificate.class, EVERY_KEY, requests::collect);
+        application.write(RenewCertificate.class, ASKERS, issuing::renew);
+        application.read(ListCertificateRequests.class, Town.OFFICERS, (asked, request) -> requests.list());
+        application.write(AnswerCertificateRequest.class, Town.OFFICERS, requests::answer);
+        application.act(TurnDownCertificateRequests.class, Town.OFFICERS, requests::turnDown);
+        application.write(IssueCertificates.class, Town.OFFICERS, issuing::onPaper);
+    }
+
+    private static void installRegister(CertificateRegister register, Application.Definition application) {
+        application.order(CertificateRegister.ERASING);
+        application.read(FindCertificates.class, Town.OFFICERS, (asked, request) -> register.find(asked));
+        application.read(ShowCertificate.class, Town.OFFICERS, (asked, request) -> register.show(asked.id()));
+        application.act(RevokeCertificates.class, Town.OFFICERS, register::revoke);
+        application.write(EraseCertificate.class, Town.OFFICERS, register::erase);
+        application.write(
+                EraseExpiredCertificates.class, Town.OFFICERS, (wish, request) -> register.eraseExpired(request));
+    }
 
     /** Adds what an organisation needs to issue certificates, beside its service and its sign-in. */
     public static void addMandate(Mandate mandate) {
-        mandate.office(Town.OFFICER);
+        mandate.office(Town.OFFICER, Certificates.CERTIFIER)
+                .serviceRole(Certificates.REVOKER, Amount.of(MAX_REVOCATIONS));
     }
 }

@@ -1,7 +1,14 @@
+// The pages of a resident. They have no `start`: only asking and fetching connect with the resident's key.
 /** @import { Screen } from '../kit/router.js' */
+import { drawAsk, drawMine } from './mine.js';
+import { drawShow } from './show.js';
 import { t } from './texts.js';
 
 export const narrow = true;
 
 /** @type {Record<string, Screen>} */
-export const screens = { '': { title: t('certificates.title'), draw: () => [] } };
+export const screens = {
+  '': { title: t('mine.title'), draw: drawMine },
+  ask: { title: t('ask.title'), draw: drawAsk },
+  show: { title: t('show.title'), draw: drawShow },
+};

@@ -1,0 +1,64 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.certificates.IssuedCertificate;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.Revoke;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/**
+ * What the town keeps of a certificate, to print it again, to revoke it and to vouch for it. Nothing else ties an index to a person.
+ *
+ * @param kind its number on the ledger
+ * @param subject the values by which an officer finds it
+ * @param values with the derived answers
+ * @param asker the browser's key that has asked for it
+ * @param holderKey the key that it is bound to; empty for paper
+ */
+record CertificateDossier(
+        int kind,
+        String subject,
+        Map<String, String> values,
+        Instant issuedAt,
+        IssuedCertificate issued,
+        Optional<AccountId> asker,
+        Optional<Bytes> holderKey) {
+    static final Index<CertificateDossier> BY_KEY = Index.of(
+            CertificateDossier.class, "key", dossier -> List.of(dossier.issued().key()));
+
+    static final Index<CertificateDossier> BY_LAST_YEAR = Index.of(
+            CertificateDossier.class,
+            "last year",
+            dossier -> List.of(Town.day(dossier.issued().validUntil()).getYear()));
+
+    static final Dossiers.Kind<CertificateDossier> KIND = Dossiers.Kind.of(CertificateDossier.class)
+            .with(BY_KEY)
+            .with(BY_LAST_YEAR)
+            .searchedBy(dossier -> List.of(dossier.subject()));
+
+    /** The values that identify, or else the first one. */
+    static String subjectOf(List<Field> fields, Map<String, String> values) {
+        String identifying = fields.stream()
+                .filter(Field::identifies)
+                .map(field -> values.get(field.name()))
+                .collect(Collectors.joining(", "));
+        return identifying.isEmpty() ? values.get(fields.get(0).name()) : identifying;
+    }
+
+    Revoke revocation() {
+        return new Revoke(issued.key(), issued.index());
+    }
+
+    @Override
+    public String toString() {
+        return "a certificate of kind " + kind;
+    }
+}

@@ -1,0 +1,251 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Operation.Read;
+import org.tallystick.application.Operation.Write;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.contracts.certificate.CertificateRecords;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** What residents and officers ask of the desk for certificates. A write that answers with a draft is an order of two officers. */
+public final class CertificateOperations {
+    /** The most certificates that one operation issues. */
+    public static final int MAX_ISSUED = 100;
+
+    /** The most that one revokes; they fit one transaction. */
+    public static final int MAX_REVOKED = 15;
+
+    /** With this number of waiting requests, no further one is taken. */
+    public static final int MAX_WAITING = 200;
+
+    /** The longest validity, five years. A dossier is kept for longer, so that its certificate can always be revoked. */
+    public static final int MAX_DAYS = 1_827;
+
+    private CertificateOperations() {}
+
+    /**
+     * A version of one of the town's kinds.
+     *
+     * @param number on the ledger
+     * @param isLatest whether new certificates have this version
+     * @param days the longest validity
+     */
+    public record CertificateKind(
+            int number, int version, boolean isLatest, String name, Wording title, List<Field> fields, int days) {}
+
+    /** All versions of the town's kinds, for any caller. */
+    public record ListCertificateKinds() implements Read<List<CertificateKind>> {}
+
+    /** Defines a kind, or the next version of the one with this name. */
+    public record DefineCertificateKind(
+            @MaxBytes(32) String name,
+            Wording title,
+            @MaxItems(CertificateRecords.MAX_FIELDS) List<Field> fields,
+            int days)
+            implements Write<Draft> {}
+
+    /**
+     * A resident asks for a certificate. Name and birth date are only a claim, by which the officer finds the person.
+     *
+     * @param holderKey the phone's compressed point of P-256; empty for paper
+     */
+    public record AskForCertificate(
+            @MaxBytes(32) String kind,
+            @MaxBytes(200) String name,
+            LocalDate born,
+            @MaxBytes(33) Optional<Bytes> holderKey)
+            implements Write<RequestTicket> {}
+
+    /** A request, and the code that the phone shows at the counter. No officer is shown that code. */
+    public record RequestTicket(Hash id, String code) {}
+
+    /** What has become of a request. */
+    public enum RequestOutcome {
+        /** No officer has answered it yet. */
+        WAITING,
+        /** The certificate is on paper, and goes by post. */
+        PRINTED,
+        /** The certificate is in the answer. */
+        DELIVERED,
+        /** It was turned down, has lapsed or is erased; or it is not the caller's. */
+        ENDED
+    }
+
+    /** The answer to a request. */
+    public record Collected(RequestOutcome outcome, Optional<CertificateView> certificate) {}
+
+    /** The key that has asked fetches the answer to a request, as often as it likes. */
+    public record CollectCertificate(Hash request) implements Read<Collected> {}
+
+    /** The same key exchanges a certificate that is {@link CertificateStanding#VOUCHED} for one that wallets accept too. */
+    public record RenewCertificate(Hash id) implements Write<CertificateView> {}
+
+    /** A request that waits. */
+    public record WaitingRequest(Hash id, String kind, String name, LocalDate born, boolean isForPhone, Instant at) {}
+
+    /** The requests that wait, the oldest first. */
+    public record ListCertificateRequests() implements Read<List<WaitingRequest>> {}
+
+    /** Ends requests without a certificate. */
+    public record TurnDownCertificateRequests(
+            @MaxItems(MAX_WAITING) List<Hash> ids) implements Write<Void> {}
+
+    /**
+     * What an officer certifies.
+     *
+     * @param kind the name of a kind
+     * @param values by the names of its fields, without the derived answers
+     * @param days of validity; the kind's longest by default
+     */
+    public record Certified(@MaxBytes(32) String kind, Map<String, String> values, Optional<Integer> days) {}
+
+    /**
+     * Answers a request, once.
+     *
+     * @param code as the resident's phone shows it; a request for paper needs none
+     */
+    public record AnswerCertificateRequest(
+            Hash request, @MaxBytes(20) String code, Certified certified) implements Write<CertificateView> {}
+
+    /** Issues certificates on paper, without a request. Answers in the same order. */
+    public record IssueCertificates(@MaxItems(MAX_ISSUED) List<Certified> certified)
+            implements Write<List<CertificateView>> {}
+
+    /** What a checker with fresh knowledge would find. */
+    public enum CertificateStanding {
+        /** Both forms are valid. */
+        VALID,
+        /** Its key was stolen, and two officers have vouched for it. Only the printed code is valid. */
+        VOUCHED,
+        /** Its key was stolen. */
+        KEY_STOLEN,
+        /** An officer has revoked it. */
+        REVOKED,
+        /** Its time is over. */
+        EXPIRED
+    }
+
+    /** A certificate in a list. The id is that of its dossier. */
+    public record CertificateLine(
+            Hash id,
+            String subject,
+            Wording title,
+            boolean isForPhone,
+            Instant issuedAt,
+            Instant validUntil,
+            CertificateStanding standing) {}
+
+    /**
+     * A certificate with all that it says.
+     *
+     * @param values by the names of the fields, with the derived answers
+     * @param key the number of the issuer's key
+     * @param paper the text of its QR code, with all fields shown
+     * @param sdJwt the same as SD-JWT VC
+     */
+    public record CertificateView(
+            CertificateLine line,
+            CertificateKind kind,
+            Map<String, String> values,
+            int key,
+            String paper,
+            String sdJwt) {
+        /** Without the values, which must not reach a log. */
+        @Override
+        public String toString() {
+            return "certificate " + line.id().shortHex();
+        }
+    }
+
+    /** Up to 50 certificates by the words of their subject; the newest for an empty text. */
+    public record FindCertificates(@MaxBytes(100) String search) implements Read<List<CertificateLine>> {}
+
+    /** One certificate. */
+    public record ShowCertificate(Hash id) implements Read<CertificateView> {}
+
+    /** Revokes certificates at once and for good. Those that are revoked or expired already are left as they are. */
+    public record RevokeCertificates(@MaxItems(MAX_REVOKED) List<Hash> ids) implements Write<Void> {}
+
+    /** Erases the dossier of a certificate that is revoked or expired. */
+    public record EraseCertificate(Hash id) implements Write<Draft> {}
+
+    /** Erases up to 1,000 dossiers of certificates that expired before this year. */
+    public record EraseExpiredCertificates() implements Write<Draft> {}
+
+    /** Where a key of the town stands. */
+    public enum KeyStanding {
+        /** It signs, or may. */
+        SIGNING,
+        /** It signs no more, and its certificates are valid. */
+        RETIRED,
+        /** It was reported stolen. */
+        STOLEN,
+        /** All its certificates are over. */
+        EXPIRED
+    }
+
+    /**
+     * An admitted key of the town.
+     *
+     * @param isHeld whether this server has the private key
+     * @param hasChain whether wallets get X.509 certificates with it
+     */
+    public record AdmittedKey(
+            int number,
+            KeyStanding standing,
+            Instant from,
+            Instant signsUntil,
+            Instant expires,
+            Optional<Instant> stolen,
+            int revoked,
+            int vouched,
+            boolean isHeld,
+            boolean hasChain) {}
+
+    /** A key on the server that is not admitted: its compressed point, and a PKCS #10 request as PEM for a certificate authority. */
+    public record SpareKey(Bytes publicKey, String signingRequest) {}
+
+    /** The town's keys, the newest first. */
+    public record IssuerKeyList(List<AdmittedKey> admitted, List<SpareKey> spare) {}
+
+    /** Asks for them. */
+    public record ListIssuerKeys() implements Read<IssuerKeyList> {}
+
+    /** Has the server make a spare key, unless it has one. */
+    public record MakeIssuerKey() implements Write<SpareKey> {}
+
+    /**
+     * Admits a spare key. The town signs with its newest key.
+     *
+     * @param signingDays for how long it signs
+     * @param validityDays for how long after that its certificates can be valid
+     * @param chain X.509 certificates as PEM, the key's own first and without the root; or empty
+     */
+    public record AdmitIssuerKey(
+            @MaxBytes(33) Bytes publicKey,
+            int signingDays,
+            int validityDays,
+            @MaxBytes(10_000) String chain) implements Write<Draft> {}
+
+    /** The key signs nothing from now on. */
+    public record RetireIssuerKey(int key) implements Write<Void> {}
+
+    /** Voids all that the key has signed. Also destroys the spare keys, which the thief may have too. */
+    public record ReportKeyStolen(int key) implements Write<Void> {}
+
+    /**
+     * Vouches for a stolen key's certificates that would else be valid.
+     *
+     * @param filedBefore only for dossiers that the ledger had by then: a moment before the break-in
+     */
+    public record VouchForCertificates(int key, Instant filedBefore) implements Write<Draft> {}
+}

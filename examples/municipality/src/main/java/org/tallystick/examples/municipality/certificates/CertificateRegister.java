@@ -1,0 +1,86 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateLine;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.model.Hash;
+
+/** Finds, revokes and erases the certificates that the town has issued. */
+record CertificateRegister(Kit kit) {
+    static final OrderKind ERASING = Town.orderKind("erase-certificates");
+
+    private static final int MAX_FOUND = 50;
+
+    /** No dossier is older than the mandate's term. */
+    private static final int YEARS_KEPT = 10;
+
+    List<CertificateLine> find(FindCertificates wish) {
+        List<Version<CertificateDossier>> found = wish.search().isBlank()
+                ? kit.dossiers().newest(CertificateDossier.class, 0, MAX_FOUND).versions()
+                : kit.dossiers().search(CertificateDossier.class, wish.search(), MAX_FOUND);
+        return found.stream().map(TownCatalogue.of(kit)::lineOf).toList();
+    }
+
+    CertificateView show(Hash id) {
+        Version<CertificateDossier> version = get(id);
+        return TownCatalogue.of(kit).viewOf(version);
+    }
+
+    /** The transaction fails if the holder renews one meanwhile, which would else leave the new certificate valid. */
+    void revoke(RevokeCertificates wish, WriteRequest request) {
+        List<Version<CertificateDossier>> versions =
+                wish.ids().stream().distinct().map(this::get).toList();
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        List<Call<?>> calls = versions.stream()
+                .filter(version -> !hasEnded(catalogue, version))
+                .flatMap(version -> Stream.<Call<?>>of(
+                        kit.dossiers().whileCurrent(version), version.value().revocation()))
+                .toList();
+        Operation.require(!calls.isEmpty(), "NothingToDo");
+        request.callTogether(calls);
+    }
+
+    /** Without its dossier a certificate could not be revoked any more. */
+    Draft erase(EraseCertificate wish, WriteRequest request) {
+        Version<CertificateDossier> version = get(wish.id());
+        Operation.require(hasEnded(TownCatalogue.of(kit), version), "CertificateNotEnded");
+        return request.prepare(ERASING, kit.dossiers().erasure(List.of(wish.id())));
+    }
+
+    Draft eraseExpired(WriteRequest request) {
+        int thisYear = Town.day(kit.now()).getYear();
+        List<Hash> ids = new ArrayList<>();
+        for (int year = thisYear - YEARS_KEPT; year < thisYear && ids.size() < Dossiers.MAX_PAGE; year++) {
+            kit.dossiers()
+                    .lookup(CertificateDossier.BY_LAST_YEAR, year, 0, Dossiers.MAX_PAGE - ids.size())
+                    .versions()
+                    .forEach(version -> ids.add(version.id()));
+        }
+        Operation.require(!ids.isEmpty(), "NoExpiredCertificates");
+        return request.prepare(ERASING, kit.dossiers().erasure(ids));
+    }
+
+    private Version<CertificateDossier> get(Hash id) {
+        return kit.dossiers().get(id, CertificateDossier.class);
+    }
+
+    private static boolean hasEnded(TownCatalogue catalogue, Version<CertificateDossier> version) {
+        CertificateStanding standing = catalogue.standingOf(version.value().issued());
+        return standing == CertificateStanding.REVOKED || standing == CertificateStanding.EXPIRED;
+    }
+}

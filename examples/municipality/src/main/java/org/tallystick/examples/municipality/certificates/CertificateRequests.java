@@ -1,0 +1,141 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.application.DossierContract.Discard;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Collected;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.WaitingRequest;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Takes and answers the requests of residents. Any key can ask in any name, so a request proves nothing. Paper goes by post to the
+ * registered address. A phone gets its certificate when its owner shows an identity card and the request's code at the counter.
+ * Strangers can fill the waiting list, and no more.
+ */
+record CertificateRequests(Kit kit, Issuing issuing) {
+    static final Duration WAITS_FOR = Duration.ofDays(14);
+
+    private static final int MAX_NAME_LENGTH = 100;
+    private static final int POINT_BYTES = 33;
+    private static final long CODES = 100_000_000;
+
+    RequestTicket ask(AskForCertificate wish, WriteRequest request) {
+        TownCatalogue.of(kit).requireLatest(wish.kind());
+        String name = TypedText.required(wish.name(), MAX_NAME_LENGTH);
+        Operation.require(wish.born().getYear() >= 1900 && !wish.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
+        Operation.require(wish.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
+        Operation.require(waiting().size() < CertificateOperations.MAX_WAITING, "CertificateRequestsFull");
+        String code = String.format(
+                Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
+        CertificateRequest asked =
+                new CertificateRequest(wish.kind(), name, wish.born(), request.caller(), wish.holderKey(), code);
+        return new RequestTicket(request.draft(Edit.create(asked)).id(), code);
+    }
+
+    private static boolean isCompressed(Bytes point) {
+        return point.size() == POINT_BYTES && (point.get(0) == 2 || point.get(0) == 3);
+    }
+
+    Collected collect(CollectCertificate wish, Request request) {
+        Optional<Version<CertificateDossier>> answered = kit.dossiers()
+                .find(answerTo(wish.request()), CertificateDossier.class)
+                .filter(found -> found.value().asker().equals(Optional.of(request.caller())));
+        if (answered.isEmpty()) {
+            boolean waits = find(wish.request())
+                    .filter(found -> found.value().asker().equals(request.caller()))
+                    .isPresent();
+            return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
+        }
+        // No officer has seen who asked for paper, so that key must learn nothing of what was printed.
+        return answered.get().value().holderKey().isEmpty()
+                ? new Collected(RequestOutcome.PRINTED, Optional.empty())
+                : new Collected(RequestOutcome.DELIVERED, answered.map(TownCatalogue.of(kit)::viewOf));
+    }
+
+    List<WaitingRequest> list() {
+        return waiting().stream()
+                .limit(CertificateOperations.MAX_WAITING)
+                .map(CertificateRequests::viewOf)
+                .toList();
+    }
+
+    private static WaitingRequest viewOf(Version<CertificateRequest> version) {
+        CertificateRequest asked = version.value();
+        return new WaitingRequest(
+                version.id(),
+                asked.kind(),
+                asked.name(),
+                asked.born(),
+                asked.holderKey().isPresent(),
+                version.at());
+    }
+
+    /** Of two officers who answer at once, the second is {@code Overtaken}: both would file the same dossier. */
+    CertificateView answer(AnswerCertificateRequest wish, WriteRequest request) {
+        Version<CertificateRequest> version =
+                find(wish.request()).orElseThrow(() -> Operation.refusal("NoCertificateRequest"));
+        CertificateRequest asked = version.value();
+        boolean hasCode = wish.code().replaceAll("[\\s-]", "").equals(asked.code());
+        Operation.require(hasCode || asked.holderKey().isEmpty(), "WrongRequestCode");
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        CertificateDossier dossier = issuing.answer(catalogue, asked, wish.certified(), request);
+        return catalogue.viewOf(request.file(Edit.create(answerTo(version.id()), dossier), discarding(version)));
+    }
+
+    void turnDown(TurnDownCertificateRequests wish, WriteRequest request) {
+        List<Discard> discards = wish.ids().stream()
+                .distinct()
+                .flatMap(id -> find(id).stream())
+                .map(this::discarding)
+                .toList();
+        Operation.require(!discards.isEmpty(), "NoCertificateRequest");
+        request.callEach(discards);
+    }
+
+    private Discard discarding(Version<?> draft) {
+        return new Discard(new VersionId(new DossierId(kit.organisation(), draft.id()), draft.number()));
+    }
+
+    private Optional<Version<CertificateRequest>> find(Hash id) {
+        return kit.dossiers().draftOf(id, CertificateRequest.class).filter(this::stillWaits);
+    }
+
+    private List<Version<CertificateRequest>> waiting() {
+        return Versions.onEveryPage(after -> kit.dossiers().drafts(CertificateRequest.class, after, Dossiers.MAX_PAGE))
+                .stream()
+                .filter(this::stillWaits)
+                .toList();
+    }
+
+    private boolean stillWaits(Version<CertificateRequest> version) {
+        return kit.now().isBefore(version.at().plus(WAITS_FOR));
+    }
+
+    private static Hash answerTo(Hash request) {
+        return Sha256.hash(Bytes.utf8("certificate for the request " + request.toHex()));
+    }
+}

@@ -1,0 +1,66 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Kit;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
+import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+
+/** Keeps the checkers' knowledge fresh on an idle ledger, and warns before the town can sign no more. Its task has one thread. */
+final class CertificateUpkeep {
+    /** Fresh knowledge is at most about this old. */
+    static final Duration LONGEST_SILENCE = Duration.ofHours(1);
+
+    static final Duration NOTICE = Duration.ofDays(30);
+
+    private final Kit kit;
+    private final IssuerKeys keys;
+    private volatile List<String> warnings = List.of();
+
+    CertificateUpkeep(Kit kit, IssuerKeys keys) {
+        this.kit = kit;
+        this.keys = keys;
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    void run(Clerk clerk) {
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        if (catalogue.keys().isEmpty()) {
+            return;
+        }
+        warnings = warningAbout(catalogue).stream().toList();
+        if (needsBlock(catalogue, kit.ledger().head().timestamp())) {
+            clerk.call(new Refresh());
+        }
+    }
+
+    /** A new block gives knowledge a recent time, and takes the lists of expired keys out of it. */
+    static boolean needsBlock(TownCatalogue catalogue, Instant lastBlock) {
+        List<KeyStatus> listed = catalogue.keys().stream()
+                .filter(status -> !status.statusPages().isEmpty())
+                .toList();
+        boolean hasNeedlessList =
+                listed.stream().anyMatch(status -> catalogue.standingOf(status.key()) == KeyStanding.EXPIRED);
+        boolean isStale = lastBlock.plus(LONGEST_SILENCE).isBefore(catalogue.now());
+        return hasNeedlessList || (isStale && !listed.isEmpty());
+    }
+
+    private Optional<String> warningAbout(TownCatalogue catalogue) {
+        String remedy = " Have two officers admit a key, under Keys at the desk for certificates.";
+        Optional<IssuerKey> signing = keys.signing(catalogue).map(IssuerKeys.HeldKey::admitted);
+        if (signing.isEmpty()) {
+            return Optional.of("This server has no key that can sign certificates." + remedy);
+        }
+        return signing.filter(key -> key.signsUntil().isBefore(catalogue.now().plus(NOTICE)))
+                .map(key -> "The key for certificates signs until " + Town.day(key.signsUntil()) + "." + remedy);
+    }
+}

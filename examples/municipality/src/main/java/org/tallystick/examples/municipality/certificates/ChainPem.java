@@ -1,0 +1,61 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.model.Bytes;
+
+/** X.509 documents as the text that certificate authorities exchange (RFC 7468). */
+public final class ChainPem {
+    private static final int LINE_LENGTH = 64;
+    private static final int MAX_CERTIFICATES = 3;
+    private static final int MAX_BYTES = 2_048;
+
+    private ChainPem() {}
+
+    /** The text of one document, with a label such as {@code CERTIFICATE}. */
+    public static String write(String label, Bytes der) {
+        String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(der.toArray());
+        return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+    }
+
+    /**
+     * The certificates of a text without a root, which wallets refuse in a chain. None for a blank text. Refuses the operation unless
+     * each is signed by the next, and all are valid until a moment.
+     */
+    static List<X509> read(String pem, Instant until) {
+        if (pem.isBlank()) {
+            return List.of();
+        }
+        try {
+            List<X509Certificate> certificates = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .filter(found -> !found.getSubjectX500Principal().equals(found.getIssuerX500Principal()))
+                    .toList();
+            Operation.require(!certificates.isEmpty() && certificates.size() <= MAX_CERTIFICATES, "BadKeyChain");
+            List<X509> chain = new ArrayList<>();
+            for (X509Certificate certificate : certificates) {
+                Instant end = certificate.getNotAfter().toInstant();
+                Operation.require(end.getEpochSecond() >= until.getEpochSecond(), "KeyChainEndsTooSoon", "end", end);
+                Operation.require(certificate.getEncoded().length <= MAX_BYTES, "BadKeyChain");
+                if (!chain.isEmpty()) {
+                    certificates.get(chain.size() - 1).verify(certificate.getPublicKey());
+                }
+                chain.add(new X509(Bytes.copyOf(certificate.getEncoded())));
+            }
+            return chain;
+        } catch (GeneralSecurityException e) {
+            throw Operation.refusal("BadKeyChain");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.certificates.CertificateIssuer;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
+import org.tallystick.contracts.certificate.CertificateRecords.NumberOf;
+import org.tallystick.contracts.certificate.CertificateRecords.Point;
+import org.tallystick.contracts.certificate.CertificateRecords.ReportStolen;
+import org.tallystick.contracts.certificate.CertificateRecords.RetireKey;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssuerKeyList;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.SpareKey;
+import org.tallystick.model.Bytes;
+
+/** The town's keys, as the ledger and the {@link KeyFolder} have them together. Safe for use by several threads. */
+final class IssuerKeys {
+    private final Organisation organisation;
+    private final Kit kit;
+    private final KeyFolder folder;
+
+    /** An admitted key whose secret this server has. */
+    record HeldKey(IssuerKey admitted, CertificateIssuer issuer) {}
+
+    IssuerKeys(Organisation organisation, KeyFolder folder) {
+        this.organisation = organisation;
+        this.kit = organisation.kit();
+        this.folder = folder;
+    }
+
+    /** The newest key that can sign a certificate now. */
+    Optional<HeldKey> signing(TownCatalogue catalogue) {
+        return catalogue.keys().stream()
+                .map(KeyStatus::key)
+                .filter(key -> catalogue.standingOf(key) == KeyStanding.SIGNING)
+                .flatMap(key -> held(key).stream())
+                .findFirst();
+    }
+
+    Optional<HeldKey> held(IssuerKey key) {
+        return folder.find(key.terms().publicKey())
+                .map(secret ->
+                        new HeldKey(key, new CertificateIssuer(kit.ledger().chainId(), key, secret)));
+    }
+
+    boolean has(Bytes publicKey) {
+        return folder.find(publicKey).isPresent();
+    }
+
+    Optional<P256Key> spare(Bytes publicKey) {
+        return folder.find(publicKey).filter(this::isSpare);
+    }
+
+    private List<P256Key> spares() {
+        return folder.all().stream().filter(this::isSpare).toList();
+    }
+
+    private boolean isSpare(P256Key key) {
+        return kit.query(new NumberOf(new Point(key.publicKey()))).isEmpty();
+    }
+
+    IssuerKeyList list() {
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        List<AdmittedKey> admitted = catalogue.keys().stream()
+                .map(KeyStatus::key)
+                .map(key -> new AdmittedKey(
+                        key.number(),
+                        catalogue.standingOf(key),
+                        key.terms().from(),
+                        key.signsUntil(),
+                        key.terms().expires(),
+                        key.stolen(),
+                        key.revoked(),
+                        key.vouched(),
+                        has(key.terms().publicKey()),
+                        !key.terms().chain().isEmpty()))
+                .toList();
+        return new IssuerKeyList(admitted, spares().stream().map(this::viewOf).toList());
+    }
+
+    synchronized SpareKey make() {
+        return viewOf(spares().stream().findFirst().orElseGet(folder::make));
+    }
+
+    private SpareKey viewOf(P256Key key) {
+        return new SpareKey(
+                key.publicKey(), ChainPem.write("CERTIFICATE REQUEST", key.signingRequest(organisation.name())));
+    }
+
+    void retire(RetireIssuerKey wish, WriteRequest request) {
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        Operation.require(catalogue.standingOf(own(catalogue, wish.key())) == KeyStanding.SIGNING, "NothingToDo");
+        request.call(new RetireKey(wish.key()));
+    }
+
+    /** The spare keys go after the report, so that a full disk cannot hold it up, and also when it is repeated. */
+    void reportStolen(ReportKeyStolen wish, WriteRequest request) {
+        if (own(TownCatalogue.of(kit), wish.key()).stolen().isEmpty()) {
+            request.call(new ReportStolen(wish.key()));
+        }
+        spares().forEach(key -> folder.destroy(key.publicKey()));
+    }
+
+    private static IssuerKey own(TownCatalogue catalogue, int number) {
+        return catalogue.key(number).map(KeyStatus::key).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+}

@@ -1,0 +1,133 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.certificates.CertificateIssuer;
+import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateVerdict;
+import org.tallystick.certificates.IssuedCertificate;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** Signs certificates with the town's newest key. None leaves before its dossier is filed. Safe for use by several threads. */
+final class Issuing {
+    private final Kit kit;
+    private final IssuerKeys keys;
+    private final SerialNumbers serials;
+
+    /** A certificate that is still to be signed. */
+    private record Unsigned(
+            Kind kind,
+            Map<String, String> values,
+            Instant until,
+            Optional<AccountId> asker,
+            Optional<Bytes> holderKey) {}
+
+    Issuing(Kit kit, IssuerKeys keys) {
+        this.kit = kit;
+        this.keys = keys;
+        this.serials = new SerialNumbers(kit);
+    }
+
+    List<CertificateView> onPaper(IssueCertificates wish, WriteRequest request) {
+        Operation.require(!wish.certified().isEmpty(), "NothingToDo");
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        List<Edit<CertificateDossier>> edits = wish.certified().stream()
+                .map(certified -> unsigned(catalogue, certified, Optional.empty(), Optional.empty()))
+                .map(unsigned -> Edit.create(sign(catalogue, unsigned, request)))
+                .toList();
+        return request.fileAll(edits).stream().map(catalogue::viewOf).toList();
+    }
+
+    /** The dossier of a certificate that a resident has asked for; the caller files it. */
+    CertificateDossier answer(TownCatalogue catalogue, CertificateRequest asked, Certified certified, Clerk clerk) {
+        return sign(catalogue, unsigned(catalogue, certified, Optional.of(asked.asker()), asked.holderKey()), clerk);
+    }
+
+    /**
+     * The same values and the same end under the present key. Only after vouching, since else a thief of the server could have a
+     * dossier of their own signed. The old one is revoked, so that a dossier never stands for two valid certificates.
+     */
+    CertificateView renew(RenewCertificate wish, WriteRequest request) {
+        Version<CertificateDossier> version = kit.dossiers()
+                .find(wish.id(), CertificateDossier.class)
+                .filter(found -> found.value().asker().equals(Optional.of(request.caller())))
+                .filter(found -> found.value().holderKey().isPresent())
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        CertificateDossier old = version.value();
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        Operation.require(catalogue.standingOf(old.issued()) == CertificateStanding.VOUCHED, "NothingToDo");
+        Kind kind = catalogue.all().kind(old.kind()).orElseThrow();
+        Map<String, String> given = kind.definition().fields().stream()
+                .filter(field -> field.age().isEmpty())
+                .collect(Collectors.toMap(Field::name, field -> old.values().get(field.name())));
+        Unsigned again = new Unsigned(kind, given, old.issued().validUntil(), old.asker(), old.holderKey());
+        return catalogue.viewOf(request.file(version.revise(sign(catalogue, again, request)), old.revocation()));
+    }
+
+    private static Unsigned unsigned(
+            TownCatalogue catalogue, Certified certified, Optional<AccountId> asker, Optional<Bytes> holderKey) {
+        Kind kind = catalogue.requireLatest(certified.kind());
+        long longest = Math.min(kind.definition().longest().toDays(), CertificateOperations.MAX_DAYS);
+        long days = certified.days().map(Long::valueOf).orElse(longest);
+        Operation.require(days >= 1 && days <= longest, "BadValidity", "max", longest);
+        Map<String, String> values = new HashMap<>(certified.values());
+        values.replaceAll((name, typed) -> TypedText.clean(typed));
+        return new Unsigned(kind, values, catalogue.now().plus(Duration.ofDays(days)), asker, holderKey);
+    }
+
+    private CertificateDossier sign(TownCatalogue catalogue, Unsigned unsigned, Clerk clerk) {
+        IssuerKeys.HeldKey key = keys.signing(catalogue).orElseThrow(() -> Operation.refusal("NoSigningKey"));
+        Instant expires = key.admitted().terms().expires();
+        Operation.require(!unsigned.until().isAfter(expires), "IssuerKeyEndsTooSoon", "expires", expires);
+        CertificateIssuer.Request content = new CertificateIssuer.Request(
+                unsigned.kind(),
+                unsigned.values(),
+                unsigned.holderKey(),
+                catalogue.now().atZone(Town.ZONE),
+                unsigned.until());
+        int serial = serials.take(key.admitted().number(), clerk);
+        try {
+            return dossierOf(catalogue, unsigned, key.issuer().issue(serial, content));
+        } catch (IllegalArgumentException e) {
+            throw Operation.refusal("BadCertificateValues");
+        }
+    }
+
+    /** The dossier has what a checker will read, so a certificate that would not pass never leaves. */
+    private CertificateDossier dossierOf(TownCatalogue catalogue, Unsigned unsigned, IssuedCertificate issued) {
+        CertificateVerdict verdict = CertificateKnowledge.trusting(
+                        kit.ledger().chainId(), 0, catalogue.now(), catalogue.all())
+                .check(issued.paper(), catalogue.now());
+        Operation.require(verdict.isValid(), "CertificateNotValid");
+        CertificateVerdict.Shown shown = verdict.shown().orElseThrow();
+        return new CertificateDossier(
+                unsigned.kind().number(),
+                CertificateDossier.subjectOf(unsigned.kind().definition().fields(), shown.values()),
+                shown.values(),
+                shown.issuedAt(),
+                issued,
+                unsigned.asker(),
+                unsigned.holderKey());
+    }
+}

@@ -1,0 +1,84 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Secrets;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The private keys of the issuer, one file each, which only the node's user can read. Each key is random, so a thief of one learns
+ * nothing of the next, and no other key of the town can sign a certificate. Safe for use by several threads.
+ */
+final class KeyFolder {
+    private static final String ENDING = ".seed";
+
+    private final Path folder;
+
+    KeyFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Makes a key, and returns when its file is on disk. */
+    P256Key make() {
+        Bytes seed = Secrets.random().toBytes();
+        P256Key key = P256Key.fromSeed(seed);
+        try {
+            Path draft = Files.createTempFile(Files.createDirectories(folder), "key", ".draft"); // for its owner only
+            Files.write(draft, seed.toArray(), StandardOpenOption.SYNC);
+            Files.move(draft, fileOf(key.publicKey()), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot keep a key in " + folder, e);
+        }
+        return key;
+    }
+
+    /** Empty if there is no file for this public key, or if the file is damaged. */
+    Optional<P256Key> find(Bytes publicKey) {
+        return read(fileOf(publicKey)).filter(key -> key.publicKey().equals(publicKey));
+    }
+
+    /** In the order of their public keys. */
+    List<P256Key> all() {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted()
+                    .flatMap(file -> read(file).filter(key -> file.equals(fileOf(key.publicKey()))).stream())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list " + folder, e);
+        }
+    }
+
+    void destroy(Bytes publicKey) {
+        try {
+            Files.deleteIfExists(fileOf(publicKey));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete a key in " + folder, e);
+        }
+    }
+
+    private Path fileOf(Bytes publicKey) {
+        return folder.resolve(publicKey.toHex() + ENDING);
+    }
+
+    private static Optional<P256Key> read(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) == Hash.SIZE
+                    ? Optional.of(P256Key.fromSeed(Bytes.copyOf(Files.readAllBytes(file))))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.certificates.CertificateIssuer;
+import org.tallystick.certificates.IssuedCertificate;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.certificate.CertificateRecords;
+import org.tallystick.contracts.certificate.CertificateRecords.AdmitKey;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.contracts.certificate.CertificateRecords.Vouch;
+import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
+import org.tallystick.model.Hash;
+
+/** Prepares the orders that admit a key, and that vouch for what a stolen one has honestly signed. */
+final class KeyOrders {
+    /** How far the clocks of the town's servers may differ. */
+    private static final Duration CLOCK_ALLOWANCE = Duration.ofMinutes(5);
+
+    private final Kit kit;
+    private final IssuerKeys keys;
+    private final String address;
+    private final OrderKind admitting;
+    private final OrderKind vouching;
+
+    /** @param address below which wallets find the {@link PublicLists} */
+    KeyOrders(Kit kit, IssuerKeys keys, String address) {
+        this.kit = kit;
+        this.keys = keys;
+        this.address = address;
+        this.admitting = Town.orderKind("admit-issuer-key").notes(this::admissionNotes);
+        this.vouching = Town.orderKind("vouch-for-certificates").notes(this::vouchingNotes);
+    }
+
+    List<OrderKind> kinds() {
+        return List.of(admitting, vouching);
+    }
+
+    Draft admit(AdmitIssuerKey wish, WriteRequest request) {
+        int max = CertificateOperations.MAX_DAYS;
+        boolean areDays = Stream.of(wish.signingDays(), wish.validityDays()).allMatch(days -> days >= 1 && days <= max);
+        Operation.require(areDays, "BadValidity", "max", max);
+        P256Key secret = keys.spare(wish.publicKey()).orElseThrow(() -> Operation.refusal("NoSpareKey"));
+        Instant now = kit.now();
+        Instant until = now.plus(Duration.ofDays(wish.signingDays()));
+        Instant expires = until.plus(Duration.ofDays(wish.validityDays()));
+        KeyTerms terms = new KeyTerms(
+                kit.organisation(),
+                wish.publicKey(),
+                now.minus(CLOCK_ALLOWANCE),
+                until,
+                expires,
+                address,
+                ChainPem.read(wish.chain(), expires));
+        requireUsable(terms, secret, now);
+        return request.prepare(admitting, Step.of(new AdmitKey(terms)));
+    }
+
+    /** Tries what would else fail after two persons have signed. Only the address and the chain can be wrong here. */
+    private void requireUsable(KeyTerms terms, P256Key secret, Instant now) {
+        try {
+            Certificates.checkForm(terms, now);
+            IssuerKey key = new IssuerKey(1, terms, terms.until(), Optional.empty(), 0, 0);
+            CertificateIssuer unused = new CertificateIssuer(kit.ledger().chainId(), key, secret);
+        } catch (ContractRevert e) {
+            throw Operation.refusal("BadIssuerAddress", "address", address);
+        } catch (IllegalArgumentException e) {
+            throw Operation.refusal("BadKeyChain");
+        }
+    }
+
+    private List<Note> admissionNotes(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (AdmitKey call : order.calls(AdmitKey.class)) {
+            KeyTerms terms = call.terms();
+            notes.add(Note.of("certificates.admits", "until", terms.until(), "expires", terms.expires()));
+            if (!keys.has(terms.publicKey())) {
+                notes.add(Note.warning("certificates.foreignKey"));
+            }
+            if (!terms.address().equals(address)) {
+                notes.add(Note.warning("certificates.foreignAddress", "address", terms.address()));
+            }
+            if (terms.chain().isEmpty()) {
+                notes.add(Note.of("certificates.noChain"));
+            }
+        }
+        return notes;
+    }
+
+    /** The time of filing is the ledger's, so a thief who files a dossier cannot choose it as they can a certificate's date. */
+    Draft vouch(VouchForCertificates wish, WriteRequest request) {
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        KeyStatus key = catalogue.key(wish.key()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(catalogue.standingOf(key.key()) == KeyStanding.STOLEN, "KeyNotStolen");
+        // In their own order, so that the ledger's list does not tell when each was issued.
+        List<Hash> fingerprints = signedWith(wish.key()).stream()
+                .filter(version -> !version.at().isAfter(wish.filedBefore()))
+                .map(version -> version.value().issued())
+                .filter(issued -> catalogue.standingOf(issued) == CertificateStanding.KEY_STOLEN)
+                .map(IssuedCertificate::fingerprint)
+                .sorted(Comparator.comparing(Hash::toHex))
+                .toList();
+        Operation.require(!fingerprints.isEmpty(), "NothingToVouchFor");
+        List<Step> steps = new ArrayList<>();
+        for (int from = 0; from < fingerprints.size(); from += CertificateRecords.MAX_VOUCHED) {
+            int to = Math.min(fingerprints.size(), from + CertificateRecords.MAX_VOUCHED);
+            steps.add(Step.of(new Vouch(wish.key(), fingerprints.subList(from, to))));
+        }
+        return request.prepare(vouching, steps);
+    }
+
+    private List<Note> vouchingNotes(Content order) {
+        Map<Integer, List<Hash>> byKey = new LinkedHashMap<>();
+        order.calls(Vouch.class)
+                .forEach(call -> byKey.computeIfAbsent(call.key(), key -> new ArrayList<>())
+                        .addAll(call.fingerprints()));
+        List<Note> notes = new ArrayList<>();
+        byKey.forEach((key, fingerprints) -> notes.addAll(comparison(key, Set.copyOf(fingerprints))));
+        return notes;
+    }
+
+    /** Compares the fingerprints of an order with the dossiers. */
+    private List<Note> comparison(int key, Set<Hash> fingerprints) {
+        Map<Hash, Instant> filed = new HashMap<>();
+        signedWith(key).forEach(version -> filed.put(version.value().issued().fingerprint(), version.at()));
+        List<Instant> times =
+                fingerprints.stream().filter(filed::containsKey).map(filed::get).toList();
+        List<Note> notes = new ArrayList<>();
+        times.stream()
+                .max(Comparator.naturalOrder())
+                .ifPresent(last -> notes.add(
+                        Note.warning("certificates.vouches", "count", times.size(), "key", key, "last", last)));
+        if (times.size() < fingerprints.size()) {
+            notes.add(Note.warning("certificates.withoutDossier", "count", fingerprints.size() - times.size()));
+        }
+        return notes;
+    }
+
+    private List<Version<CertificateDossier>> signedWith(int key) {
+        return Versions.onEveryPage(
+                after -> kit.dossiers().lookup(CertificateDossier.BY_KEY, key, after, Dossiers.MAX_PAGE));
+    }
+}

@@ -1,0 +1,58 @@
+package org.tallystick.examples.municipality.certificates;
+
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.certificate.CertificateRecords;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Hands out each serial number of a key at most once; its index in the status list follows from it.
+ *
+ * <p>The n-th version of a key's dossier reserves the n-th block of numbers. The ledger counts versions, so neither a restart, nor a
+ * restored backup, nor a second server gets a block twice. A restart wastes the rest of a block. Safe for use by several threads.
+ */
+final class SerialNumbers {
+    static final int BLOCK = 128;
+
+    /** Only its versions count. */
+    record SerialBlock(int key) {}
+
+    static final Dossiers.Kind<SerialBlock> KIND =
+            Dossiers.Kind.of(SerialBlock.class).listed();
+
+    private final Kit kit;
+    private int key; // guarded by this, as are the next two
+    private int next;
+    private int end;
+
+    SerialNumbers(Kit kit) {
+        this.kit = kit;
+    }
+
+    /** Refuses the operation when the key has used all its numbers. */
+    synchronized int take(int ofKey, Clerk clerk) {
+        if (ofKey != key || next == end) {
+            int block = reserve(ofKey, clerk);
+            key = ofKey;
+            end = block * BLOCK;
+            next = end - BLOCK;
+        }
+        Operation.require(next < CertificateRecords.LIST_SIZE, "IssuerKeyUsedUp");
+        return next++;
+    }
+
+    private int reserve(int ofKey, Clerk clerk) {
+        Hash id = Sha256.hash(Bytes.utf8("serial numbers of key " + ofKey));
+        SerialBlock block = new SerialBlock(ofKey);
+        Edit<SerialBlock> edit = kit.dossiers()
+                .find(id, SerialBlock.class)
+                .map(last -> last.revise(block))
+                .orElseGet(() -> Edit.create(id, block));
+        return clerk.file(edit).number();
+    }
+}

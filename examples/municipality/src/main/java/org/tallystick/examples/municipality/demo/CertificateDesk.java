@@ -1,0 +1,262 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Secrets;
+import org.tallystick.certificates.CertificateIssuer;
+import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyOf;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
+import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.certificates.CertificateOperations;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateKinds;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListIssuerKeys;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
+import org.tallystick.examples.municipality.certificates.CertificatesPart;
+import org.tallystick.examples.municipality.certificates.ChainPem;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.LightClient;
+
+/** Does over HTTP what the screens for certificates do, for officers, residents and checkers. Safe for use by several threads. */
+public final class CertificateDesk {
+    /** The name of the kind that {@link #open} defines. Its fields are {@code name}, {@code born}, {@code address} and {@code adult}. */
+    public static final String EXTRACT = "extract";
+
+    private static final String AUTHORITY_NAME = "Made-up authority for wallets";
+    private static final int YEAR_IN_DAYS = 366;
+    private static final int OK = 200;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final MadeUpTown town;
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    /**
+     * A certificate on a resident's phone.
+     *
+     * @param browser the key that has asked for it
+     * @param key the one that it is bound to
+     */
+    public record HeldCertificate(ApplicationClient browser, Hash request, P256Key key, CertificateView certificate) {}
+
+    /** For the town's own gateway. */
+    public CertificateDesk(MadeUpTown town) {
+        this.town = town;
+    }
+
+    /** An extract from the register of residents, with four fields. */
+    public static DefineCertificateKind extractKind(int days) {
+        List<Field> fields = List.of(
+                Field.identifying("name", new Wording("Naam", "Name"), ValueType.TEXT),
+                Field.identifying("born", new Wording("Geboortedatum", "Date of birth"), ValueType.DATE),
+                Field.of("address", new Wording("Adres", "Address"), ValueType.TEXT),
+                Field.atLeast("adult", new Wording("18 jaar of ouder", "18 or older"), "born", 18));
+        Wording title = new Wording("Uittreksel uit het bevolkingsregister", "Extract from the register of residents");
+        return new DefineCertificateKind(EXTRACT, title, fields, days);
+    }
+
+    /** What an officer fills in for an extract, with the kind's longest validity. */
+    public static Certified extract(String name, LocalDate born, String address) {
+        return new Certified(
+                EXTRACT, Map.of("name", name, "born", born.toString(), "address", address), Optional.empty());
+    }
+
+    /** Defines the extract, valid for a year, and admits a key, as far as the town lacks them. */
+    public CertificateDesk open() {
+        if (officer().call(new ListCertificateKinds()).stream()
+                .noneMatch(kind -> kind.name().equals(EXTRACT))) {
+            town.carryOut(extractKind(YEAR_IN_DAYS));
+        }
+        if (keys().stream().noneMatch(key -> key.standing() == KeyStanding.SIGNING && key.isHeld())) {
+            admitKey(YEAR_IN_DAYS, YEAR_IN_DAYS);
+        }
+        return this;
+    }
+
+    /** The town's keys, the newest first. */
+    public List<AdmittedKey> keys() {
+        return officer().call(new ListIssuerKeys()).admitted();
+    }
+
+    /** Two officers admit a new key, which a made-up authority has certified. Returns its number. */
+    public int admitKey(int signingDays, int validityDays) {
+        Bytes publicKey = officer().call(new MakeIssuerKey()).publicKey();
+        Instant now = town.now();
+        Instant end = now.plus(Duration.ofDays(signingDays + validityDays + 1L));
+        KeyTerms terms = new KeyTerms(
+                MadeUpTown.TOWN, publicKey, now, end, end, address().toString(), List.of());
+        P256Key authority = P256Key.fromSeed(
+                Sha256.hash(town.key(AUTHORITY_NAME).sign(new byte[0])).toBytes());
+        Bytes certified =
+                authority.certify(AUTHORITY_NAME, terms).chain().get(0).der();
+        town.carryOut(
+                new AdmitIssuerKey(publicKey, signingDays, validityDays, ChainPem.write("CERTIFICATE", certified)));
+        return keys().get(0).number();
+    }
+
+    /** One officer retires a key. */
+    public void retire(int key) {
+        officer().call(new RetireIssuerKey(key));
+    }
+
+    /** What a thief can sign with who copies a key's file now. */
+    public CertificateIssuer steal(int key) {
+        IssuerKey admitted = town.query(new KeyOf(key)).orElseThrow();
+        Path file = town.home(MadeUpTown.TOWN)
+                .resolve(CertificatesPart.KEYS.preset())
+                .resolve(admitted.terms().publicKey().toHex() + ".seed");
+        try {
+            P256Key secret = P256Key.fromSeed(Bytes.copyOf(Files.readAllBytes(file)));
+            return new CertificateIssuer(town.ledger().chainId(), admitted, secret);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** One officer reports a key stolen. */
+    public void reportStolen(int key) {
+        officer().call(new ReportKeyStolen(key));
+    }
+
+    /** Two officers vouch for all certificates of a stolen key that are in the town's dossiers, and neither revoked nor expired. */
+    public void vouch(int key) {
+        Instant reported = town.query(new KeyOf(key)).flatMap(IssuerKey::stolen).orElseThrow();
+        town.carryOut(new VouchForCertificates(key, reported));
+    }
+
+    /** One officer issues any number of certificates on paper. Answers in the same order. */
+    public List<CertificateView> onPaper(List<Certified> certified) {
+        return inParts(certified, CertificateOperations.MAX_ISSUED)
+                .flatMap(part -> officer().call(new IssueCertificates(part)).stream())
+                .toList();
+    }
+
+    /** A resident asks with a new phone, comes to the counter, and fetches the certificate. It needs a name and a birth date. */
+    public HeldCertificate onPhone(Certified certified) {
+        ApplicationClient browser =
+                town.client(PrivateKey.fromSeed(Secrets.random().toArray()));
+        P256Key key = P256Key.generate();
+        RequestTicket ticket = browser.call(new AskForCertificate(
+                certified.kind(),
+                certified.values().get("name"),
+                LocalDate.parse(certified.values().get("born")),
+                Optional.of(key.publicKey())));
+        officer().call(new AnswerCertificateRequest(ticket.id(), ticket.code(), certified));
+        CertificateView certificate =
+                browser.call(new CollectCertificate(ticket.id())).certificate().orElseThrow();
+        return new HeldCertificate(browser, ticket.id(), key, certificate);
+    }
+
+    /** A phone exchanges a certificate that was vouched for, which revokes that. Its browser must be of the present gateway. */
+    public HeldCertificate renew(HeldCertificate old) {
+        CertificateView next =
+                old.browser().call(new RenewCertificate(old.certificate().line().id()));
+        return new HeldCertificate(old.browser(), old.request(), old.key(), next);
+    }
+
+    /** One officer revokes any number of certificates that are neither revoked nor expired. */
+    public void revoke(List<CertificateView> certificates) {
+        List<Hash> ids = certificates.stream().map(view -> view.line().id()).toList();
+        inParts(ids, CertificateOperations.MAX_REVOKED)
+                .forEach(part -> officer().call(new RevokeCertificates(part)));
+    }
+
+    /** The file that a checker fetches, without any identity. */
+    public Bytes knowledgeFile() {
+        return fetch("knowledge");
+    }
+
+    /** The same, verified from the genesis. */
+    public CertificateKnowledge knowledge() {
+        try {
+            return CertificateKnowledge.verify(
+                    LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier), knowledgeFile());
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the town's knowledge is not proven", e);
+        }
+    }
+
+    /** The Status List Token of a key, as a wallet fetches it. */
+    public String statusList(int key) {
+        return fetch("status/" + key).toUtf8();
+    }
+
+    /** Below which the public documents stand. */
+    public URI address() {
+        return URI.create(town.uri() + "/app/" + CertificatesPart.PUBLIC_PATH);
+    }
+
+    /** Asks again while the node is busy or not in step. */
+    private Bytes fetch(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address() + "/" + path))
+                .timeout(PATIENCE)
+                .build();
+        List<Bytes> fetched = new ArrayList<>();
+        Patience.await(
+                "the document " + path,
+                () -> tryToFetch(request).map(fetched::add).isPresent());
+        return fetched.get(0);
+    }
+
+    private Optional<Bytes> tryToFetch(HttpRequest request) {
+        try {
+            HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
+            return response.statusCode() == OK ? Optional.of(Bytes.copyOf(response.body())) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private ApplicationClient officer() {
+        return town.officer(0);
+    }
+
+    private static <T> Stream<List<T>> inParts(List<T> items, int size) {
+        return IntStream.iterate(0, from -> from < items.size(), from -> from + size)
+                .mapToObj(from -> items.subList(from, Math.min(items.size(), from + size)));
+    }
+}

@@ -1,0 +1,40 @@
+// Derives what an officer need not type when defining a kind. Nothing here needs a document.
+/** @import { Field, Wording } from './parts.js' */
+import { refuse } from '../kit/errors.js';
+
+/** Claims of JWT and SD-JWT VC, as the contract has them. */
+const RESERVED = ['iss', 'sub', 'aud', 'exp', 'nbf', 'iat', 'jti', 'cnf', 'vct', 'status'];
+
+/** Leaves room for a number within the 32 characters of a name. */
+const MAX_STEM = 28;
+
+/**
+ * The name under which programs know a kind or a field.
+ * @param {string} label in English
+ * @param {string[]} taken
+ * @returns {string} such as `date_of_birth`
+ */
+export function freeName(label, taken) {
+  const plain = label.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+  const words = (plain.match(/[a-z\d]+/g) ?? ['field']).join('_');
+  const stem = (/^\d/.test(words) ? `is_${words}` : words).slice(0, MAX_STEM);
+  let name = stem;
+  for (let number = 2; taken.includes(name) || RESERVED.includes(name); number++) {
+    name = `${stem}_${number}`;
+  }
+  return name;
+}
+
+/**
+ * An answer that follows from the nearest date above it.
+ * @param {string} name
+ * @param {Wording} label
+ * @param {number} years
+ * @param {Field[]} above
+ * @returns {Field}
+ * @throws NoDateAbove
+ */
+export function ageField(name, label, years, above) {
+  const date = above.filter(({ type }) => type === 'DATE').at(-1) ?? refuse('NoDateAbove');
+  return { name, label, type: 'YES_NO', identifies: false, age: { field: date.name, years } };
+}

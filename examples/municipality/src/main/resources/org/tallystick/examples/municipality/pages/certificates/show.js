@@ -1,0 +1,117 @@
+// A resident chooses what to show, and answers a checker's challenge. Nothing here reaches the town.
+/** @import { Child } from '../../parts.js' */
+/** @import { Certificate } from './parts.js' */
+import { challengeOf } from '../check/challenge.js';
+import { readCertificate } from '../check/format/certificate.js';
+import { base45Picture } from '../common/qr-picture.js';
+import { scanQr } from '../common/scan.js';
+import {
+  buttons,
+  card,
+  codeField,
+  disclosure,
+  download,
+  el,
+  ensure,
+  explain,
+  fill,
+  find,
+  form,
+  linkButton,
+  note,
+  output,
+  refuse,
+  row,
+  showStep,
+} from '../kit/kit.js';
+import { certificateFacts, chosenFields, fieldChoice, namesSubject, worded } from './parts.js';
+import { printCertificate } from './sheet.js';
+import { t } from './texts.js';
+import { allEntries } from './wallet.js';
+
+/** @typedef {import('../check/format/certificate.js').HolderProof} HolderProof */
+
+/**
+ * @param {Record<string, string>} parameters
+ * @returns {Promise<Child>}
+ */
+export async function drawShow({ id }) {
+  const { certificate, privateKey } = (await allEntries()).find((entry) => entry.id === id) ?? refuse('NotFound');
+  ensure(certificate && privateKey, 'NotFound');
+  const region = el('div');
+  /** @param {Record<string, string>} values */
+  const chosen = (values) => {
+    const names = chosenFields(certificate, values);
+    ensure(names.length > 0, 'NoFieldChosen');
+    return names;
+  };
+  /** @param {Record<string, string>} values */
+  const show = async (values) => {
+    const names = chosen(values);
+    const proof = values.challenge
+      ? { challenge: challengeOf(values.challenge), privateKey, now: Date.now() }
+      : undefined;
+    showStep(region, await presentation(certificate, names, proof));
+  };
+  const choice = form(
+    [fieldChoice(certificate, t('show.choose'), false), challengeFields()],
+    { label: t('show.show'), run: show },
+    { label: t('show.print'), run: (values) => printCertificate(certificate, chosen(values)) },
+  );
+  return fill(region, card(worded(certificate.line.title), choice));
+}
+
+function challengeFields() {
+  const field = codeField(t('show.challenge'), 'challenge', { required: false });
+  const camera = el('div');
+  const result = output();
+  const scan = el('button', { type: 'button' }, t('show.scan'));
+  scan.addEventListener('click', async () => {
+    try {
+      fill(result);
+      /** @type {HTMLInputElement} */ (find(field, 'input')).value = challengeOf(await scanQr(camera)).nonce;
+    } catch (error) {
+      fill(result, explain(error));
+    } finally {
+      fill(camera);
+    }
+  });
+  return el(
+    'fieldset',
+    el('legend', t('show.prove')),
+    el('p', t('show.proveExplained')),
+    el('p', scan),
+    camera,
+    result,
+    field,
+  );
+}
+
+/**
+ * What the checker may look at: it has no value that was not chosen.
+ * @param {Certificate} certificate
+ * @param {string[]} names
+ * @param {HolderProof} [proof]
+ */
+async function presentation(certificate, names, proof) {
+  const { line, kind, paper, sdJwt } = certificate;
+  const allNames = kind.fields.map(({ name }) => name);
+  const text = await readCertificate(paper).present(allNames, names, proof);
+  const saveForWallets = async () =>
+    download('shown.sd-jwt', await readCertificate(sdJwt).present(allNames, names, proof));
+  const hint = namesSubject(kind, names) ? note('good', t('show.bringCard')) : note('warn', t('show.notProven'));
+  return card(
+    worded(line.title),
+    el('div.certificate-code', base45Picture(text)),
+    proof ? note('good', t('show.isProven')) : hint,
+    certificateFacts(certificate, names),
+    disclosure(
+      t('show.send'),
+      buttons(
+        { label: t('show.saveText'), run: () => download('shown.txt', text) },
+        { label: t('show.saveSdJwt'), run: saveForWallets },
+      ),
+    ),
+    row(linkButton('papers', t('show.done'))),
+  );
+}

@@ -1,0 +1,107 @@
+// What a resident's browser keeps: requests, certificates and their keys. Showing one needs nothing else.
+/** @import { Certificate, Wording } from './parts.js' */
+import { clientFor, ownKey, read, refuse, storageKey, write } from '../kit/kit.js';
+import { latestKinds } from './parts.js';
+
+/**
+ * A request, and later its certificate.
+ * @typedef {object} Entry
+ * @property {string} id of the request
+ * @property {Wording} title
+ * @property {number} askedAt
+ * @property {string} code to show at the counter
+ * @property {CryptoKey} [privateKey] no script can read its secret; absent for paper
+ * @property {'WAITING' | 'PRINTED' | 'DELIVERED' | 'ENDED'} outcome
+ * @property {Certificate} [certificate]
+ */
+
+const STORE = 'entries';
+
+/** @returns {Promise<IDBDatabase>} */
+function openDatabase() {
+  return new Promise((resolve, reject) => {
+    const opening = indexedDB.open(storageKey('certificates'));
+    opening.onupgradeneeded = () => opening.result.createObjectStore(STORE, { keyPath: 'id' });
+    opening.onsuccess = () => resolve(opening.result);
+    opening.onerror = () => reject(opening.error);
+  });
+}
+
+/**
+ * @template Result
+ * @param {IDBTransactionMode} mode
+ * @param {(store: IDBObjectStore) => IDBRequest<Result>} work
+ * @returns {Promise<Result>} once the transaction is complete
+ */
+async function inStore(mode, work) {
+  const database = await openDatabase().catch(() => refuse('NoStorage'));
+  const transaction = database.transaction(STORE, mode);
+  const request = work(transaction.objectStore(STORE));
+  database.close();
+  const isComplete = await new Promise((resolve) => {
+    transaction.oncomplete = () => resolve(true);
+    transaction.onabort = () => resolve(false);
+  });
+  return isComplete ? request.result : refuse('NoStorage');
+}
+
+/** @returns {Promise<Entry[]>} the newest first */
+export async function allEntries() {
+  /** @type {Entry[]} */
+  const entries = await inStore('readonly', (store) => store.getAll());
+  return entries.sort((left, right) => right.askedAt - left.askedAt);
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {Promise<Entry>}
+ */
+async function keep(entry) {
+  await inStore('readwrite', (store) => store.put(entry));
+  return entry;
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {Promise<void>}
+ */
+export function forget({ id }) {
+  return inStore('readwrite', (store) => store.delete(id));
+}
+
+/** The page connects only to ask and to fetch, so the town does not learn when a certificate is shown. */
+async function townClient() {
+  return clientFor(await ownKey('papers'));
+}
+
+/**
+ * @param {import('./parts.js').Kind} kind
+ * @param {{name: string, born: string}} claim
+ * @param {import('../check/format/es256.js').HolderKey} [holderKey] absent for paper
+ * @returns {Promise<Entry>}
+ */
+export async function ask({ name: kind, title }, claim, holderKey) {
+  const fields = { kind, ...claim, holderKey: holderKey?.point };
+  const { id, code } = await write('AskForCertificate', fields, { client: await townClient() });
+  return keep({ id, title, askedAt: Date.now(), code, privateKey: holderKey?.privateKey, outcome: 'WAITING' });
+}
+
+/**
+ * Asks the town what has become of an entry. After a theft of the town's key it gets a new certificate if it can.
+ * @param {Entry} entry
+ * @returns {Promise<Entry>}
+ */
+export async function update(entry) {
+  const client = await townClient();
+  const { outcome, certificate } = await read('CollectCertificate', { request: entry.id }, client);
+  const updated = await keep({ ...entry, outcome, certificate: certificate ?? undefined });
+  if (certificate?.line.standing !== 'VOUCHED') {
+    return updated;
+  }
+  return keep({ ...updated, certificate: await write('RenewCertificate', { id: certificate.line.id }, { client }) });
+}
+
+/** @returns {Promise<import('./parts.js').Kind[]>} */
+export async function offeredKinds() {
+  return latestKinds(await townClient());
+}

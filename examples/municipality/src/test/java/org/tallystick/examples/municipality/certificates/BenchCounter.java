@@ -1,0 +1,163 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Mandate;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.contracts.certificate.CertificateRecords.KeyOf;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.BenchLedger;
+import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** A town's desk for certificates on a new ledger, with two officers, an extract that is valid for 90 days, and key 1. */
+final class BenchCounter {
+    static final Certified ANNA =
+            CertificateDesk.extract("Anna de Vries", LocalDate.of(1990, 5, 17), "Kerkstraat 1, Kerfstede");
+    static final Certified BRAM =
+            CertificateDesk.extract("Bram Smit", LocalDate.of(2015, 1, 2), "Molenweg 2, Kerfstede");
+    static final String ADDRESS = "https://kerfstede.example/app/public/certificates";
+
+    final BenchLedger ledger = new BenchLedger();
+    private final BenchKit benchKit = new BenchKit(ledger);
+    final Kit kit = benchKit;
+    final AccountId officer = account("first officer");
+    final AccountId phone = account("phone");
+    final P256Key phoneKey = P256Key.fromSeed(Hash.ZERO.toBytes());
+    final KeyFolder folder;
+    BenchService service;
+
+    private final AccountId colleague = account("second officer");
+    private final Path keys;
+
+    BenchCounter(Path keys) {
+        this.keys = keys;
+        this.folder = new KeyFolder(keys);
+        ledger.bench().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
+        Mandate mandate =
+                new Mandate(BenchKit.TOWN, kit.service(), ledger.bench().holders(BenchKit.TOWN));
+        CertificatesPart.addMandate(mandate);
+        ledger.decide(mandate.calls());
+        ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
+        restart();
+        carryOut(CertificateDesk.extractKind(90));
+        admitKey();
+    }
+
+    /** The service forgets all that is not on the ledger or in the folder of keys. */
+    void restart() {
+        service = new BenchService(benchKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
+        CertificatesPart.install(
+                new Organisation(kit, "Kerfstede", URI.create("https://kerfstede.example/app/")), service);
+    }
+
+    AccountId account(String name) {
+        return ledger.bench().account(name);
+    }
+
+    <R> R officer(Operation<R> operation) {
+        return service.call(officer, operation);
+    }
+
+    void refuses(String reason, Operation<?> operation) {
+        refuses(reason, officer, operation);
+    }
+
+    void refuses(String reason, AccountId caller, Operation<?> operation) {
+        BenchTown.assertRefused(reason, () -> service.call(caller, operation));
+    }
+
+    void approve(Draft order) {
+        assertThat(service.approve(colleague, order)).as("the failed steps").isEmpty();
+    }
+
+    void carryOut(Operation.Write<Draft> operation) {
+        approve(officer(operation));
+    }
+
+    List<String> warnings(Draft order) {
+        return service.notes(order).stream()
+                .filter(Note::isWarning)
+                .map(Note::key)
+                .toList();
+    }
+
+    /** It signs for 100 days, and expires 100 days later. */
+    void admitKey() {
+        carryOut(new AdmitIssuerKey(officer(new MakeIssuerKey()).publicKey(), 100, 100, ""));
+    }
+
+    IssuerKey key(int number) {
+        return kit.query(new KeyOf(number)).orElseThrow();
+    }
+
+    CertificateView onPaper(Certified certified) {
+        return officer(new IssueCertificates(List.of(certified))).get(0);
+    }
+
+    RequestTicket ask(Optional<Bytes> holderKey) {
+        return service.call(
+                phone, new AskForCertificate(CertificateDesk.EXTRACT, "Anna", LocalDate.of(1990, 5, 17), holderKey));
+    }
+
+    CertificateView onPhone() {
+        RequestTicket ticket = ask(Optional.of(phoneKey.publicKey()));
+        return officer(new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+    }
+
+    void stealAndVouch() {
+        officer(new ReportKeyStolen(1));
+        carryOut(new VouchForCertificates(1, kit.now()));
+    }
+
+    CertificateKnowledge knowledge() {
+        return CertificateKnowledge.trusting(kit.ledger().chainId(), 0, kit.now(), kit.query(new Everything()));
+    }
+
+    /** What a checker with fresh knowledge finds. */
+    Status check(String text) {
+        return knowledge().check(text, kit.now()).status();
+    }
+
+    CertificateStanding standing(CertificateView certificate) {
+        return officer(new ShowCertificate(certificate.line().id())).line().standing();
+    }
+
+    void advanceDays(int days) {
+        ledger.bench().advance(Duration.ofDays(days));
+    }
+}

@@ -1,0 +1,87 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseExpiredCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
+import org.tallystick.model.Hash;
+
+class CertificateRegisterTest {
+    private BenchCounter counter;
+
+    @BeforeEach
+    void open(@TempDir Path keys) {
+        counter = new BenchCounter(keys);
+    }
+
+    @Test
+    void oneOfficerRevokesBothFormsOfOneCertificate() {
+        CertificateView anna = counter.onPaper(ANNA);
+        CertificateView bram = counter.onPaper(BRAM);
+        Hash found = anna.line().id();
+
+        counter.officer(new RevokeCertificates(List.of(found, found)));
+
+        assertThat(Stream.of(anna.paper(), anna.sdJwt(), bram.paper()).map(counter::check))
+                .containsExactly(Status.REVOKED, Status.REVOKED, Status.VALID);
+        assertThat(counter.standing(anna)).isEqualTo(CertificateStanding.REVOKED);
+        counter.refuses("NothingToDo", new RevokeCertificates(List.of(found)));
+    }
+
+    @Test
+    void theLongestListOfRevocationsFitsATransaction() {
+        List<Certified> many = Stream.generate(() -> ANNA)
+                .limit(CertificateOperations.MAX_REVOKED)
+                .toList();
+        List<Hash> ids = counter.officer(new IssueCertificates(many)).stream()
+                .map(view -> view.line().id())
+                .toList();
+
+        counter.officer(new RevokeCertificates(ids));
+
+        assertThat(counter.key(1).revoked()).isEqualTo(CertificateOperations.MAX_REVOKED);
+    }
+
+    @Test
+    void aDossierIsErasedOnlyOnceItsCertificateHasEnded() {
+        CertificateView anna = counter.onPaper(ANNA);
+        Hash id = anna.line().id();
+        counter.refuses("CertificateNotEnded", new EraseCertificate(id));
+        counter.officer(new RevokeCertificates(List.of(id)));
+
+        counter.carryOut(new EraseCertificate(id));
+
+        counter.refuses("NotFound", new ShowCertificate(id));
+        assertThat(counter.check(anna.paper())).isEqualTo(Status.REVOKED);
+    }
+
+    @Test
+    void whatExpiredInEarlierYearsIsErasedInOneOrder() {
+        counter.onPaper(ANNA);
+        counter.advanceDays(100);
+        counter.refuses("NoExpiredCertificates", new EraseExpiredCertificates());
+        counter.advanceDays(300);
+        counter.admitKey();
+        CertificateView bram = counter.onPaper(BRAM);
+
+        counter.carryOut(new EraseExpiredCertificates());
+
+        assertThat(counter.officer(new FindCertificates(""))).containsExactly(bram.line());
+    }
+}

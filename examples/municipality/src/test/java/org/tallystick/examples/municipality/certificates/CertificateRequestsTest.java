@@ -1,0 +1,119 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.certificates.CertificateHolder;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Collected;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+class CertificateRequestsTest {
+    private BenchCounter counter;
+
+    @BeforeEach
+    void open(@TempDir Path keys) {
+        counter = new BenchCounter(keys);
+    }
+
+    private Collected collect(AccountId caller, RequestTicket ticket) {
+        return counter.service.call(caller, new CollectCertificate(ticket.id()));
+    }
+
+    @Test
+    void thePhoneThatHasShownItsCodeGetsACertificateThatOnlyItCanProve() throws MalformedException {
+        RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
+        assertThat(collect(counter.phone, ticket).outcome()).isEqualTo(RequestOutcome.WAITING);
+
+        counter.officer(new AnswerCertificateRequest(ticket.id(), ticket.code().replaceFirst("....", "$0 "), ANNA));
+
+        String paper =
+                collect(counter.phone, ticket).certificate().orElseThrow().paper();
+        Challenge challenge = Challenge.fresh("landlord");
+        String answer = CertificateHolder.answer(paper, counter.phoneKey, challenge, counter.kit.now());
+        assertThat(counter.knowledge()
+                        .check(answer, counter.kit.now(), challenge)
+                        .isValid())
+                .isTrue();
+        assertThat(collect(counter.account("stranger"), ticket))
+                .isEqualTo(new Collected(RequestOutcome.ENDED, Optional.empty()));
+        assertThat(counter.officer(new ListCertificateRequests())).isEmpty();
+        counter.refuses("NoCertificateRequest", new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+    }
+
+    @Test
+    void anImpostorsRequestIsNotAnsweredWithoutItsCode() {
+        RequestTicket impostors = counter.ask(Optional.of(counter.phoneKey.publicKey()));
+
+        counter.refuses("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), "", ANNA));
+        counter.refuses("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), impostors.code() + "0", ANNA));
+    }
+
+    @Test
+    void aRequestForPaperLearnsNothingOfWhatWasPrinted() {
+        RequestTicket ticket = counter.ask(Optional.empty());
+
+        counter.officer(new AnswerCertificateRequest(ticket.id(), "", ANNA));
+
+        assertThat(collect(counter.phone, ticket)).isEqualTo(new Collected(RequestOutcome.PRINTED, Optional.empty()));
+    }
+
+    @Test
+    void aRequestEndsWhenItIsTurnedDownOrHasWaitedTooLong() {
+        RequestTicket turnedDown = counter.ask(Optional.empty());
+        RequestTicket forgotten = counter.ask(Optional.empty());
+
+        counter.officer(new TurnDownCertificateRequests(List.of(turnedDown.id())));
+        assertThat(collect(counter.phone, turnedDown).outcome()).isEqualTo(RequestOutcome.ENDED);
+        assertThat(counter.officer(new ListCertificateRequests())).hasSize(1);
+
+        counter.advanceDays(14);
+        assertThat(collect(counter.phone, forgotten).outcome()).isEqualTo(RequestOutcome.ENDED);
+        assertThat(counter.officer(new ListCertificateRequests())).isEmpty();
+    }
+
+    @Test
+    void strangersFillTheWaitingListAndNotTheCounter() {
+        LocalDate born = LocalDate.of(2000, 1, 1);
+        CertificateRequest noise = new CertificateRequest("extract", "N", born, counter.phone, Optional.empty(), "0");
+        counter.service
+                .clerk()
+                .draftAll(Stream.generate(() -> Edit.create(noise))
+                        .limit(CertificateOperations.MAX_WAITING)
+                        .toList());
+
+        BenchTown.assertRefused("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
+
+        assertThat(counter.check(counter.onPaper(ANNA).paper())).isEqualTo(Status.VALID);
+    }
+
+    @Test
+    void aRequestIsCheckedBeforeItIsKept() {
+        LocalDate born = LocalDate.of(2000, 1, 1);
+        Optional<Bytes> paper = Optional.empty();
+        counter.refuses("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", born, paper));
+        counter.refuses("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
+        counter.refuses("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
+        BenchTown.assertRefused("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
+    }
+}

@@ -1,0 +1,83 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListIssuerKeys;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.SpareKey;
+
+class IssuerKeysTest {
+    private BenchCounter counter;
+
+    @BeforeEach
+    void open(@TempDir Path keys) {
+        counter = new BenchCounter(keys);
+    }
+
+    private List<KeyStanding> standings() {
+        return counter.officer(new ListIssuerKeys()).admitted().stream()
+                .map(AdmittedKey::standing)
+                .toList();
+    }
+
+    @Test
+    void theNewestKeySignsAndARetiredOnesCertificatesStayValid() {
+        CertificateView earlier = counter.onPaper(ANNA);
+        counter.officer(new RetireIssuerKey(1));
+        counter.refuses("NoSigningKey", new IssueCertificates(List.of(BRAM)));
+
+        counter.admitKey();
+        counter.admitKey();
+
+        assertThat(counter.onPaper(BRAM).key()).isEqualTo(3);
+        assertThat(counter.check(earlier.paper())).isEqualTo(Status.VALID);
+        assertThat(standings()).containsExactly(KeyStanding.SIGNING, KeyStanding.SIGNING, KeyStanding.RETIRED);
+        counter.advanceDays(201);
+        assertThat(standings()).containsOnly(KeyStanding.EXPIRED);
+    }
+
+    @Test
+    void aTheftVoidsTheKeyAndDestroysTheSpareOne() {
+        CertificateView earlier = counter.onPaper(ANNA);
+        SpareKey spare = counter.officer(new MakeIssuerKey());
+        assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isEqualTo(spare.publicKey());
+        Draft admission = counter.officer(new AdmitIssuerKey(spare.publicKey(), 9, 9, ""));
+
+        counter.officer(new ReportKeyStolen(1));
+
+        assertThat(counter.check(earlier.paper())).isEqualTo(Status.KEY_STOLEN);
+        assertThat(counter.standing(earlier)).isEqualTo(CertificateStanding.KEY_STOLEN);
+        assertThat(counter.warnings(admission)).containsExactly("certificates.foreignKey");
+        assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isNotEqualTo(spare.publicKey());
+        counter.refuses("NotFound", new ReportKeyStolen(2));
+    }
+
+    @Test
+    void aServerWithoutTheKeyStillRevokes() {
+        CertificateView earlier = counter.onPaper(ANNA);
+        counter.folder.destroy(counter.key(1).terms().publicKey());
+
+        counter.refuses("NoSigningKey", new IssueCertificates(List.of(BRAM)));
+        counter.officer(new RevokeCertificates(List.of(earlier.line().id())));
+
+        assertThat(counter.check(earlier.paper())).isEqualTo(Status.REVOKED);
+    }
+}

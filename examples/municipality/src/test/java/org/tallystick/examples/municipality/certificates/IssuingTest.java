@@ -1,0 +1,141 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.contracts.certificate.CertificateRecords.Catalogue;
+import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.model.Hash;
+
+class IssuingTest {
+    private BenchCounter counter;
+
+    @BeforeEach
+    void open(@TempDir Path keys) {
+        counter = new BenchCounter(keys);
+    }
+
+    @Test
+    void bothFormsPassACheckAndHaveTheDerivedAnswer() {
+        List<CertificateView> issued = counter.officer(new IssueCertificates(List.of(ANNA, BRAM)));
+
+        assertThat(issued).extracting(view -> view.values().get("adult")).containsExactly("true", "false");
+        assertThat(issued.get(0).line().subject()).isEqualTo("Anna de Vries, 1990-05-17");
+        assertThat(counter.check(issued.get(0).paper())).isEqualTo(Status.VALID);
+        assertThat(counter.check(issued.get(0).sdJwt())).isEqualTo(Status.VALID);
+    }
+
+    @Test
+    void issuingChangesNothingThatACheckerFetches() {
+        Catalogue before = counter.kit.query(new Everything());
+
+        counter.onPaper(ANNA);
+
+        assertThat(counter.kit.query(new Everything())).isEqualTo(before);
+    }
+
+    @Test
+    void onlyOfficersIssueAndSee() {
+        Hash id = counter.onPaper(ANNA).line().id();
+
+        Stream.of(
+                        new IssueCertificates(List.of(ANNA)),
+                        new ShowCertificate(id),
+                        new FindCertificates(""),
+                        new RevokeCertificates(List.of(id)),
+                        new ListCertificateRequests(),
+                        new MakeIssuerKey(),
+                        new RetireIssuerKey(1),
+                        new ReportKeyStolen(1))
+                .forEach(operation -> counter.refuses("NotAllowed", counter.phone, operation));
+    }
+
+    @Test
+    void anOfficerCannotTypeAnAnswerOrAValueThatDoesNotFit() {
+        for (Map<String, String> change :
+                List.of(Map.of("adult", "true"), Map.of("born", "2015-02-30"), Map.of("name", " \u202e"))) {
+            Map<String, String> values = new HashMap<>(BRAM.values());
+            values.putAll(change);
+            Certified bad = new Certified(BRAM.kind(), values, Optional.empty());
+
+            counter.refuses("BadCertificateValues", new IssueCertificates(List.of(ANNA, bad)));
+        }
+        assertThat(counter.officer(new FindCertificates(""))).isEmpty();
+    }
+
+    @Test
+    void theValidityStaysWithinKindAndKey() {
+        counter.refuses("BadValidity", annaFor(0));
+        counter.refuses("BadValidity", annaFor(91));
+        counter.carryOut(CertificateDesk.extractKind(300));
+
+        counter.refuses("IssuerKeyEndsTooSoon", annaFor(300));
+
+        CertificateView issued = counter.officer(annaFor(1)).get(0);
+        counter.advanceDays(1);
+        assertThat(counter.check(issued.paper())).isEqualTo(Status.EXPIRED);
+        assertThat(counter.standing(issued)).isEqualTo(CertificateStanding.EXPIRED);
+    }
+
+    private static IssueCertificates annaFor(int days) {
+        return new IssueCertificates(List.of(new Certified(ANNA.kind(), ANNA.values(), Optional.of(days))));
+    }
+
+    @Test
+    void aPhoneRenewsOnlyItsOwnCertificateOnceAndOnlyAfterVouching() {
+        CertificateView old = counter.onPhone();
+        RenewCertificate renew = new RenewCertificate(old.line().id());
+        counter.refuses("NothingToDo", counter.phone, renew);
+        counter.officer(new ReportKeyStolen(1));
+        counter.admitKey();
+        counter.refuses("NothingToDo", counter.phone, renew);
+        counter.carryOut(new VouchForCertificates(1, counter.kit.now()));
+        counter.refuses("NotFound", counter.account("stranger"), renew);
+
+        CertificateView next = counter.service.call(counter.phone, renew);
+
+        assertThat(next.values()).isEqualTo(old.values());
+        assertThat(next.line().validUntil()).isEqualTo(old.line().validUntil());
+        assertThat(counter.check(next.sdJwt())).isEqualTo(Status.VALID);
+        assertThat(counter.check(old.paper())).isEqualTo(Status.REVOKED);
+        counter.refuses("NothingToDo", counter.phone, renew);
+    }
+
+    @Test
+    void theKeyThatAskedForPaperNeverGetsItByRenewing() {
+        RequestTicket ticket = counter.ask(Optional.empty());
+        CertificateView posted = counter.officer(new AnswerCertificateRequest(ticket.id(), "", ANNA));
+        counter.stealAndVouch();
+        counter.admitKey();
+
+        counter.refuses(
+                "NotFound", counter.phone, new RenewCertificate(posted.line().id()));
+    }
+}

@@ -1,0 +1,66 @@
+package org.tallystick.examples.municipality.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
+import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateKind;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateKinds;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+
+class KindOrdersTest {
+    private BenchCounter counter;
+
+    @BeforeEach
+    void open(@TempDir Path keys) {
+        counter = new BenchCounter(keys);
+    }
+
+    @Test
+    void aNewVersionCountsAfterApprovalAndLeavesEarlierCertificatesValid() {
+        CertificateView earlier = counter.onPaper(ANNA);
+        Draft order = counter.officer(CertificateDesk.extractKind(30));
+        assertThat(counter.onPaper(BRAM).kind().version()).isEqualTo(1);
+
+        counter.approve(order);
+
+        assertThat(counter.service.call(counter.phone, new ListCertificateKinds()))
+                .extracting(CertificateKind::isLatest)
+                .containsExactly(false, true);
+        assertThat(counter.onPaper(BRAM).kind().days()).isEqualTo(30);
+        assertThat(counter.check(earlier.paper())).isEqualTo(Status.VALID);
+    }
+
+    @Test
+    void aFlawIsRefusedBeforeAnyPersonSigns() {
+        DefineCertificateKind good = CertificateDesk.extractKind(90);
+
+        counter.refuses("NothingToDo", good);
+        counter.refuses("BadValidity", CertificateDesk.extractKind(CertificateOperations.MAX_DAYS + 1));
+        counter.refuses(
+                "FlawedKind",
+                new DefineCertificateKind("short", good.title(), good.fields().subList(0, 1), 9));
+    }
+
+    @Test
+    void theApproverIsWarnedOfAKindThatNamesNoSubject() {
+        Wording words = new Wording("Woord", "Word");
+        List<Field> fields = List.of(Field.of("a", words, ValueType.TEXT), Field.of("b", words, ValueType.NUMBER));
+
+        Draft order = counter.officer(new DefineCertificateKind("plain", words, fields, 9));
+
+        assertThat(counter.warnings(order)).contains("certificates.namesNoSubject");
+    }
+}
