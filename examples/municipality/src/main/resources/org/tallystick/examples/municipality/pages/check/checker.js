@@ -1,0 +1,205 @@
+// The ways to offer a certificate, and its verdict. What is offered is neither sent nor stored: it is only on the screen.
+import { qrPicture } from '../common/qr-picture.js';
+import { readQrPhoto, scanQr } from '../common/scan.js';
+import {
+  MINUTE,
+  SECOND,
+  card,
+  codeBlock,
+  disclosure,
+  el,
+  ensure,
+  explain,
+  facts,
+  fill,
+  formatMoment,
+  language,
+  note,
+  output,
+  row,
+  showStep,
+} from '../kit/kit.js';
+import { newChallenge } from './challenge.js';
+import { MAX_TEXT_LENGTH } from './format/certificate.js';
+import { checkCertificate } from './format/verdict.js';
+import { ageInWords, isStale, toneOf, valueInWords, verdictInWords } from './sentence.js';
+import { t } from './texts.js';
+
+/** @import { Child } from '../../parts.js' */
+/** @import { Knowledge } from './format/knowledge.js' */
+/** @import { Challenge } from './format/sd-jwt.js' */
+/** @import { Statement, Verdict } from './format/verdict.js' */
+
+const CHALLENGE_LIFETIME = 10 * MINUTE;
+
+/** Some browsers send what is typed to a service that checks its spelling, or keep it to fill in forms. */
+const PRIVATE_FIELD = { autocomplete: 'off', autocorrect: 'off', autocapitalize: 'off', spellcheck: 'false' };
+
+/** @param {Statement} statement */
+function shownFacts({ shown, issuedAt, validUntil }) {
+  return facts(
+    ...shown.map((item) => [item.field.label[language], el('b', valueInWords(item))]),
+    [t('fact.issued'), formatMoment(issuedAt * SECOND)],
+    [t('fact.ends'), formatMoment(validUntil * SECOND)],
+  );
+}
+
+/**
+ * @param {Verdict} verdict
+ * @param {number} asOf
+ * @param {number} now
+ */
+function verdictNote(verdict, asOf, now) {
+  const mayBeRevoked = verdict.outcome === 'VALID' && isStale(asOf, now);
+  return note(
+    toneOf(verdict, asOf, now),
+    el('p.verdict', verdictInWords(verdict, asOf)),
+    mayBeRevoked && el('p', t('check.stale', { age: ageInWords(asOf, now) })),
+    verdict.statement && shownFacts(verdict.statement),
+  );
+}
+
+/** @param {File} file a picture of a QR code, or the text of a certificate as a wallet exports it */
+async function textIn(file) {
+  const isText = !file.type.startsWith('image/') && file.size <= MAX_TEXT_LENGTH;
+  return isText ? withoutLineBreaks(await file.text()) : readQrPhoto(file);
+}
+
+/** @param {string} text in which spaces must stay, since Base45 has them */
+function withoutLineBreaks(text) {
+  return text.replace(/[\r\n]/g, '');
+}
+
+/** One checker's screen. It shows one result at a time, and has at most one open challenge. */
+class Checker {
+  #knowledge;
+  #result = output();
+  #challengePlace = el('div');
+
+  /** Counts what the reader has begun, so that a slow photo never replaces the verdict of a later one. */
+  #turn = 0;
+
+  /** @type {{challenge: Challenge, ends: number} | undefined} */
+  #open;
+
+  /** @param {() => Knowledge} knowledge */
+  constructor(knowledge) {
+    this.#knowledge = knowledge;
+  }
+
+  draw() {
+    this.#closeChallenge();
+    addEventListener('pagehide', () => this.#wipe(), { once: true });
+    const ways = card(t('check.offer'), this.#cameraButton(), this.#fileField(), this.#pasteForm());
+    return [this.#result, ways, card(t('challenge.title'), this.#challengePlace)];
+  }
+
+  #wipe() {
+    this.#turn++;
+    fill(this.#result);
+  }
+
+  /**
+   * @param {string} label
+   * @param {Child} content
+   */
+  #show(label, content) {
+    const wipe = () => {
+      this.#wipe();
+      this.#result.focus();
+    };
+    showStep(this.#result, content, row(el('button', { onclick: wipe }, label)));
+  }
+
+  /**
+   * @param {(place: HTMLElement) => string | Promise<string>} read gets a place for the camera's picture
+   */
+  async #offer(read) {
+    const turn = ++this.#turn;
+    const place = el('div', el('p.soft', t('check.reading')));
+    this.#show(t('check.stop'), place);
+    let content;
+    try {
+      const text = await read(place);
+      content = turn === this.#turn ? await this.#check(text) : null;
+    } catch (error) {
+      content = explain(error);
+    }
+    if (turn === this.#turn) {
+      this.#show(t('check.wipe'), content);
+    }
+  }
+
+  /** @param {string} text */
+  async #check(text) {
+    const now = Date.now();
+    const knowledge = this.#knowledge();
+    const open = this.#open;
+    ensure(!open || now < open.ends, 'ChallengeOver');
+    const verdict = await checkCertificate(knowledge, text, now, open?.challenge);
+    if (open && open === this.#open && verdict.outcome !== 'UNREADABLE') {
+      this.#closeChallenge(); // a second answer to it could be a copy of the first
+    }
+    return verdictNote(verdict, knowledge.time, now);
+  }
+
+  #cameraButton() {
+    return row(el('button.primary', { onclick: () => this.#offer(scanQr) }, t('check.camera')));
+  }
+
+  #fileField() {
+    const field = el('input', { type: 'file', name: 'photo' });
+    field.onchange = () => {
+      const [file] = field.files ?? [];
+      field.value = '';
+      return file && this.#offer(() => textIn(file));
+    };
+    return el('label', t('check.photo'), field);
+  }
+
+  #pasteForm() {
+    const field = el('textarea', { name: 'certificate', rows: 3, required: true, ...PRIVATE_FIELD });
+    /** @param {Event} event */
+    const submit = (event) => {
+      event.preventDefault();
+      const text = withoutLineBreaks(field.value);
+      field.value = '';
+      this.#offer(() => text);
+    };
+    const fields = [el('label', t('check.text'), field), row(el('button', t('check.submit')))];
+    return disclosure(t('check.paste'), el('form', { onsubmit: submit }, fields));
+  }
+
+  #openChallenge() {
+    const challenge = newChallenge();
+    this.#open = { challenge, ends: Date.now() + CHALLENGE_LIFETIME };
+    this.#wipe();
+    const cancel = () => {
+      this.#closeChallenge();
+      this.#challengePlace.focus();
+    };
+    showStep(
+      this.#challengePlace,
+      el('div.challenge', qrPicture(challenge.nonce), codeBlock(challenge.nonce)),
+      el('ol', el('li', t('challenge.step1')), el('li', t('challenge.step2'))),
+      row(
+        el('button.primary', { onclick: () => this.#offer(scanQr) }, t('challenge.scan')),
+        el('button', { onclick: cancel }, t('challenge.cancel')),
+      ),
+    );
+  }
+
+  #closeChallenge() {
+    this.#open = undefined;
+    const ask = el('button', { onclick: () => this.#openChallenge() }, t('challenge.ask'));
+    fill(this.#challengePlace, el('p', t('challenge.why')), row(ask));
+  }
+}
+
+/**
+ * @param {() => Knowledge} knowledge the newest; it must not fetch anything
+ * @returns {Child}
+ */
+export function drawChecker(knowledge) {
+  return new Checker(knowledge).draw();
+}

@@ -1,0 +1,75 @@
+// Says how old the checker's knowledge is, and whom it trusts. Readers know the knowledge as "the lists".
+import { MINUTE, disclosure, el, explain, facts, fill, isUnreachable, note, problem } from '../kit/kit.js';
+import { ageInWords, isStale } from './sentence.js';
+import { t } from './texts.js';
+
+/** @import { Genesis, LedgerError } from '../../tallystick.js' */
+/** @import { Renewal } from './store.js' */
+
+const CLOCK_TOLERANCE = 5 * MINUTE;
+
+/**
+ * Why the lists could not be replaced.
+ * @param {unknown} error
+ * @returns {HTMLElement}
+ */
+export function explainRenewal(error) {
+  const { reason } = /** @type {LedgerError} */ (error);
+  if (isUnreachable(error)) {
+    return el('p.soft', t('lists.offline'));
+  }
+  return reason === 'BAD_PROOF' ? note('bad', t('lists.rejected')) : explain(error);
+}
+
+/**
+ * After a recovery the reader must confirm its id, as on the ledger's own page.
+ * @param {unknown} error
+ * @returns {HTMLElement}
+ */
+export function explainOrAsk(error) {
+  const { recovery } = /** @type {LedgerError} */ (error);
+  return recovery ? problem(/** @type {LedgerError} */ (error)) : explainRenewal(error);
+}
+
+/**
+ * The age of the lists. It follows the clock, and `show` replaces the lists.
+ * @param {Renewal} first
+ * @param {AbortSignal} [signal] ends the following
+ */
+export function listsStatus(first, signal) {
+  const age = el('div');
+  const trouble = el('div');
+  let { knowledge } = first;
+
+  function showAge() {
+    const { time, height } = knowledge;
+    const now = Date.now();
+    const words = t('lists.age', { age: ageInWords(time, now), time, height });
+    fill(
+      age,
+      isStale(time, now) ? note('warn', words, ' ', t('lists.stale')) : el('p.soft', words),
+      time - now > CLOCK_TOLERANCE && note('warn', t('lists.clockBehind')),
+    );
+  }
+
+  /** @param {Renewal} renewal */
+  function show(renewal) {
+    knowledge = renewal.knowledge.height >= knowledge.height ? renewal.knowledge : knowledge;
+    fill(trouble, renewal.problem ? explainOrAsk(renewal.problem) : null);
+    showAge();
+  }
+
+  const timer = setInterval(showAge, MINUTE);
+  signal?.addEventListener('abort', () => clearInterval(timer));
+  show(first);
+  return { element: el('div.lists-age', age, trouble), show, knowledge: () => knowledge };
+}
+
+/**
+ * @param {Genesis} genesis
+ * @returns {HTMLElement}
+ */
+export function trustedLedger({ network, chainId }) {
+  const identity = facts([t('ledger.name'), network], [t('ledger.id'), el('code', chainId)]);
+  return disclosure(t('ledger.question'), el('p', t('ledger.explanation')), identity);
+}

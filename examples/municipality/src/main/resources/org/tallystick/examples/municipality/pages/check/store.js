@@ -1,0 +1,69 @@
+// Fetches the checker's knowledge, and keeps the newest in the browser. Its requests are the same for every reader.
+import { fromHex, readGenesis } from '../../tallystick.js';
+import { SECOND, refuse, storedTrust } from '../kit/kit.js';
+import { readKnowledge, updateKnowledge } from './format/knowledge.js';
+
+/** @import { Genesis } from '../../tallystick.js' */
+/** @import { Knowledge } from './format/knowledge.js' */
+
+/** @typedef {{knowledge: Knowledge, problem?: unknown}} Renewal `problem` says why the knowledge is not new */
+
+const GENESIS = '../v1/genesis';
+const KNOWLEDGE = 'public/certificates/knowledge';
+const CACHE = 'knowledge';
+
+/** How long a download may take. A reader who has knowledge is not kept waiting for it. */
+const PATIENCE = 60 * SECOND;
+
+/**
+ * @param {string} path
+ * @returns {Promise<Uint8Array>}
+ */
+async function fetchBytes(path) {
+  try {
+    const response = await fetch(path, { credentials: 'omit', signal: AbortSignal.timeout(PATIENCE) });
+    return response.ok ? new Uint8Array(await response.arrayBuffer()) : refuse('UNREACHABLE');
+  } catch {
+    return refuse('UNREACHABLE');
+  }
+}
+
+/** @returns {Promise<{genesis: Genesis, encoded: string}>} `encoded` has its bytes, in hexadecimal */
+export async function fetchGenesis() {
+  const { encoded } = JSON.parse(new TextDecoder().decode(await fetchBytes(GENESIS)));
+  return { genesis: await readGenesis(fromHex(encoded)), encoded };
+}
+
+/**
+ * The knowledge that this browser keeps, verified again.
+ * @param {Genesis} genesis
+ * @returns {Promise<Knowledge | undefined>} undefined without any, or if the reader no longer trusts what it rests on
+ */
+export async function keptKnowledge(genesis) {
+  const kept = await (await caches.open(CACHE)).match(genesis.chainId);
+  const file = kept && new Uint8Array(await kept.arrayBuffer());
+  return file && readKnowledge(genesis, file, storedTrust(genesis.chainId)).catch(() => undefined);
+}
+
+/**
+ * Fetches the knowledge, and keeps it unless this browser has newer, also from another tab.
+ * @param {Genesis} genesis
+ * @returns {Promise<Renewal>}
+ * @throws the problem, if the browser has no knowledge either
+ */
+export async function renewKnowledge(genesis) {
+  const trust = storedTrust(genesis.chainId);
+  /** @returns {Promise<Renewal>} */
+  const renew = async () => {
+    const kept = await keptKnowledge(genesis);
+    try {
+      const file = await fetchBytes(KNOWLEDGE);
+      const knowledge = await (kept ? updateKnowledge(kept, genesis, file, trust) : readKnowledge(genesis, file, trust));
+      await (await caches.open(CACHE)).put(genesis.chainId, new Response(file.slice()));
+      return { knowledge };
+    } catch (problem) {
+      return kept ? { knowledge: kept, problem } : Promise.reject(problem);
+    }
+  };
+  return navigator.locks.request(CACHE, renew);
+}
