@@ -59,7 +59,8 @@ export async function renewKnowledge(genesis) {
     try {
       const file = await fetchBytes(KNOWLEDGE);
       const knowledge = await (kept ? updateKnowledge(kept, genesis, file, trust) : readKnowledge(genesis, file, trust));
-      await (await caches.open(CACHE)).put(genesis.chainId, new Response(file.slice()));
+      const cache = await caches.open(CACHE);
+      await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined); // a full disk stops no check
       return { knowledge };
     } catch (problem) {
       return kept ? { knowledge: kept, problem } : Promise.reject(problem);

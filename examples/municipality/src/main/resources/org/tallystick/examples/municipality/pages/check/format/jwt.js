@@ -58,7 +58,8 @@ function checkStrict(json) {
         names.add(text);
       }
     } else if (number) {
-      check(/^(0|-?[1-9]\d*)$/.test(number), 'a number is not whole');
+      const isWhole = /^(0|-?[1-9]\d{0,18})$/.test(number);
+ check(isWhole && BigInt.asIntN(64, BigInt(number)) === BigInt(number), 'a number is not whole, or too large');
     } else if ('[{'.includes(token)) {
       check(levels.push(new Set()) <= MAX_DEPTH, 'the JSON is nested too deeply');
     } else {

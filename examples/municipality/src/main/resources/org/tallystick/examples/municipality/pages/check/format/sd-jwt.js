@@ -10,17 +10,20 @@ import { decodeJson, isJwtSignedWith, isObject, readJwt, toBase64Url } from './j
  * @property {string} issued the text of the issuer's JWT
  * @property {Jwt} jwt
  * @property {string[]} disclosures as they were received
- * @property {string} keyBinding empty without one
+ * @property {Jwt} [keyBinding]
  */
 
 /** @typedef {{audience: string, nonce: string}} Challenge */
 
-/** @typedef {{disclosures: Map<string, unknown>, seen: Set<string>}} Unfolding both by digest */
+/** @typedef {{disclosures: Map<string, unknown>, seen: Set<string>, depth: number}} Unfolding by digest */
 
 const SEPARATOR = '~';
 const DIGESTS = '_sd';
 const ELEMENT_DIGEST = '...';
 export const KEY_BINDING = 'kb+jwt';
+
+/** A disclosure can have digests of further ones, so the depth of each JSON text is not bound enough. */
+const MAX_DEPTH = 32;
 
 /** How far the time of a key binding may be from the checker's, in seconds. */
 const KEY_BINDING_TOLERANCE = 900;
@@ -32,9 +35,9 @@ const KEY_BINDING_TOLERANCE = 900;
  */
 export function readSdJwt(text) {
   const [issued, ...disclosures] = text.split(SEPARATOR);
-  const keyBinding = disclosures.pop();
-  check(keyBinding !== undefined, 'an SD-JWT has a ~');
-  return { issued, jwt: readJwt(issued), disclosures, keyBinding };
+  const last = disclosures.pop(); // without its ~, a disclosure stands here, and is no JWT
+  check(last !== undefined, 'an SD-JWT has a ~');
+  return { issued, jwt: readJwt(issued), disclosures, keyBinding: last === '' ? undefined : readJwt(last) };
 }
 
 /**
@@ -109,10 +112,12 @@ function unfoldArray(array, unfolding) {
  * @param {Unfolding} unfolding
  */
 function unfold(value, unfolding) {
+  const deeper = { ...unfolding, depth: unfolding.depth + 1 };
+  check(deeper.depth <= MAX_DEPTH, 'the claims are nested too deeply');
   if (Array.isArray(value)) {
-    return unfoldArray(value, unfolding);
+    return unfoldArray(value, deeper);
   }
-  return isObject(value) ? unfoldObject(value, unfolding) : value;
+  return isObject(value) ? unfoldObject(value, deeper) : value;
 }
 
 /**
@@ -122,13 +127,13 @@ function unfold(value, unfolding) {
  * @throws if the disclosures break a rule
  */
 export async function disclosedClaims({ jwt, disclosures }) {
-  const { _sd_alg: algorithm = 'sha-256', ...payload } = jwt.payload;
+  const { _sd_alg: algorithm = 'sha-256' } = jwt.payload;
   check(algorithm === 'sha-256', 'the digests are not SHA-256');
   const digests = await Promise.all(disclosures.map(digestOf));
   const byDigest = new Map(digests.map((digest, index) => [digest, decodeJson(disclosures[index])]));
   check(byDigest.size === disclosures.length, 'a disclosure stands twice');
   const seen = new Set();
-  const claims = unfoldObject(payload, { disclosures: byDigest, seen });
+  const { _sd_alg, ...claims } = unfoldObject(jwt.payload, { disclosures: byDigest, seen, depth: 0 });
   const areAllSigned = digests.every((digest) => seen.has(digest));
   check(areAllSigned, 'the issuer has not signed a disclosure');
   return claims;
@@ -143,10 +148,8 @@ export async function disclosedClaims({ jwt, disclosures }) {
  * @returns {Promise<boolean>}
  */
 export async function isBound(sdJwt, holder, { audience, nonce }, now) {
-  let binding;
-  try {
-    binding = readJwt(sdJwt.keyBinding);
-  } catch {
+  const binding = sdJwt.keyBinding;
+  if (!binding) {
     return false;
   }
   const { header, payload } = binding;

@@ -11,7 +11,6 @@ import { KEY_BINDING, digestOf, disclosedClaims, isBound, readSdJwt, writeSdJwt 
 /** @import { JsonObject } from './jwt.js' */
 
 const TYPE = 'dc+sd-jwt';
-const MAX_NUMBER = 65_535;
 const MAX_TIME = 2 ** 40 - 1;
 
 /** The claims that are no fields. */
@@ -32,20 +31,19 @@ function wholeNumber(value, max) {
 
 /** @param {unknown} digits the number of a key or of a kind */
 function numberIn(digits) {
-  check(typeof digits === 'string' && /^(0|[1-9]\d*)$/.test(digits), 'expected digits');
-  return wholeNumber(Number(digits), MAX_NUMBER);
+  check(typeof digits === 'string' && /^[1-9]\d{0,4}$/.test(digits), 'expected the number of a key or a kind');
+  return Number(digits);
 }
 
 /**
  * @param {any} confirmation the claim `cnf`
- * @returns {string} the point of its key
+ * @returns {string | undefined} the point of its key; undefined if it is not on the curve
  */
 export function holderIn({ jwk }) {
   const [x, y] = [jwk.x, jwk.y].map(fromBase64Url);
-  const isP256 = jwk.kty === 'EC' && jwk.crv === 'P-256' && x.length === COORDINATE_SIZE;
-  const point = pointOf(join(x, y));
-  check(isP256 && point, "the holder's key is no point of P-256");
-  return point;
+  const hasSizes = x.length === COORDINATE_SIZE && y.length === COORDINATE_SIZE;
+  check(jwk.kty === 'EC' && jwk.crv === 'P-256' && hasSizes, "the holder's key is not of P-256");
+  return pointOf(join(x, y));
 }
 
 /**

@@ -1,0 +1,72 @@
+import { GENESIS, KNOWLEDGE, LEDGER_CORE, NEWER_FILE, OLDER_FILE } from './check-fixtures.mjs';
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+import { verifyProof } from '#gateway/tallystick.js';
+import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
+import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
+import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';
+import { keptKnowledge, renewKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/store.js';
+
+/**
+ * A browser with an empty cache.
+ * @param {{isFull?: boolean}} [options] whether the cache refuses more
+ * @returns {(file?: Uint8Array) => ReturnType<typeof renewKnowledge>} renews from a server with a file, or without one
+ */
+function newBrowser({ isFull = false } = {}) {
+  /** @type {Response | undefined} */
+  let kept;
+  const cache = {
+    match: async () => kept?.clone(),
+    async put(/** @type {string} */ _, /** @type {Response} */ response) {
+      kept = isFull ? await Promise.reject(new Error('QuotaExceededError')) : response;
+    },
+  };
+  Object.assign(globalThis, { caches: { open: async () => cache } });
+  Object.assign(navigator, { locks: { request: (/** @type {string} */ _, /** @type {Function} */ work) => work() } });
+  return (file) => {
+    globalThis.fetch = async () => (file ? new Response(file.slice()) : Promise.reject(new TypeError('offline')));
+    return renewKnowledge(GENESIS);
+  };
+}
+
+test('the schema that the checker brings along is that of the contract', () => {
+  const text = readFileSync(new URL('contracts/src/test/resources/schemas/certificates-1.json', LEDGER_CORE), 'utf8');
+  const { tables, types } = JSON.parse(text, (name, value) => (/^(published|listed)$/.test(name) ? undefined : value));
+  assert.deepEqual(SCHEMA.tables, tables.slice(0, SCHEMA.tables.length));
+  Object.entries(SCHEMA.types).forEach(([name, definition]) => assert.deepEqual(definition, types[name], name));
+});
+
+test('a proof that leaves out any claim, or has it of another contract, is no knowledge', async () => {
+  const { values } = await verifyProof(GENESIS, NEWER_FILE);
+  for (const left of values.filter(({ space }) => space === 'certificates')) {
+    const others = values.filter((value) => value !== left);
+    assert.throws(() => readCatalogue(others), { reason: 'BAD_PROOF' });
+    assert.throws(() => readCatalogue([...others, { ...left, space: 'token' }]), { reason: 'BAD_PROOF' });
+  }
+});
+
+test('knowledge of another ledger is rejected', async () => {
+  await assert.rejects(readKnowledge({ ...GENESIS, chainId: 'ab'.repeat(32) }, NEWER_FILE), { reason: 'BAD_PROOF' });
+});
+
+test('the browser takes newer knowledge, and keeps it whatever the server sends later', async () => {
+  const renew = newBrowser();
+  assert.ok((await renew(OLDER_FILE)).knowledge.height < KNOWLEDGE.height);
+  assert.deepEqual(await renew(NEWER_FILE), { knowledge: KNOWLEDGE });
+
+  const offers = { OlderKnowledge: OLDER_FILE, BAD_PROOF: NEWER_FILE.subarray(1), UNREACHABLE: undefined };
+  for (const [reason, file] of Object.entries(offers)) {
+    const { knowledge, problem } = await renew(file);
+    assert.deepEqual([knowledge.height, Object(problem).reason], [KNOWLEDGE.height, reason]);
+    assert.equal((await keptKnowledge(GENESIS))?.height, KNOWLEDGE.height);
+  }
+});
+
+test('without knowledge and without a server there is an error, never an empty list', async () => {
+  await assert.rejects(newBrowser()(), { reason: 'UNREACHABLE' });
+});
+
+test('a browser that cannot store knowledge still uses it', async () => {
+  assert.equal((await newBrowser({ isFull: true })(NEWER_FILE)).knowledge.height, KNOWLEDGE.height);
+});

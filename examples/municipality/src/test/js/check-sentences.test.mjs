@@ -1,0 +1,62 @@
+import { CASES, KNOWLEDGE, recordedCase } from './check-fixtures.mjs';
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { newCode } from '#kit/codes.js';
+import { DAY, HOUR, MINUTE } from '#kit/time.js';
+import { challengeOf, newChallenge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/challenge.js';
+import { checkCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/verdict.js';
+import { ageInWords, toneOf, valueInWords, verdictInWords } from '../../main/resources/org/tallystick/examples/municipality/pages/check/sentence.js';
+
+/** @param {import('./check-fixtures.mjs').RecordedCase} recorded */
+function verdictOf({ text, now, challenge }) {
+  return checkCertificate(KNOWLEDGE, text, Date.parse(now), challenge);
+}
+
+/** @param {string} name */
+async function sentenceOf(name) {
+  return verdictInWords(await verdictOf(recordedCase(name)), Date.parse('2030-03-05T13:30:00Z'));
+}
+
+test('each verdict is one whole sentence, and only a valid one begins with "Valid"', async () => {
+  const kinds = new Map(CASES.map((recorded) => [[recorded.status, recorded.subject].join(), recorded]));
+  for (const { name, status } of kinds.values()) {
+    const sentence = await sentenceOf(name);
+    assert.match(sentence, status === 'VALID' ? /^Valid as of 5 Mar 2030/ : /^Not /, name);
+    assert.match(sentence, /^[^…{]*\.$/, name);
+  }
+});
+
+test('the sentence says for whom, and how the reader knows', async () => {
+  const { name } = recordedCase('PAPER, all fields').values ?? {};
+  assert.match(await sentenceOf('PAPER, all fields'), new RegExp(`\\(delft\\), for ${name}, .*an identity card`));
+  assert.match(await sentenceOf('PAPER, half of what identifies'), /does not show whose it is/);
+  assert.match(await sentenceOf('WALLET, answered'), /for the person whose phone has answered/);
+  assert.match(await sentenceOf('WALLET, answered but not asked'), /does not show whose it is/);
+});
+
+test('green needs a valid certificate, a subject, and knowledge of at most a day', async () => {
+  const tone = async (/** @type {string} */ name, age = 0) => toneOf(await verdictOf(recordedCase(name)), 0, age);
+  assert.equal(await tone('PAPER, all fields', DAY), 'good');
+  assert.equal(await tone('PAPER, all fields', DAY + 1), 'warn');
+  assert.equal(await tone('PAPER, only the answer'), 'warn');
+  assert.equal(await tone('PAPER, revoked'), 'bad');
+});
+
+test('a date that no calendar has is shown as it is', () => {
+  const field = { name: 'born', label: { en: '', nl: '' }, type: /** @type {const} */ ('DATE'), identifies: true };
+  const shown = ['2001-12-31', '1960-00-00', '2001-02-30'].map((value) => valueInWords({ field, value }));
+  assert.deepEqual(shown, ['31 December 2001', '1960-00-00', '2001-02-30']);
+});
+
+test('an age is given in its largest unit', () => {
+  assert.deepEqual(
+    [-HOUR, MINUTE, 2 * HOUR - 1, 400 * DAY].map((age) => ageInWords(0, age)),
+    ['less than a minute old', '1 minute old', '1 hour old', '400 days old'],
+  );
+});
+
+test('a holder can type a challenge, and never signs a secret code of another kind', () => {
+  const challenge = newChallenge();
+  assert.deepEqual(challengeOf(` ${challenge.nonce.toLowerCase()}`), challenge);
+  assert.throws(() => challengeOf(newCode('S')), { reason: 'NoChallenge' });
+});
