@@ -3,11 +3,26 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { inflateSync } from 'node:zlib';
 import { fromHex, toHex } from '#gateway/tallystick.js';
-import { fromBase45, toBase45 } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/base45.js';
+import {
+  fromBase45,
+  toBase45,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/base45.js';
 import { isRevoked } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
-import { coordinatesOf, isSignedWith, pointOf } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/es256.js';
-import { decodeJson, fromBase64Url, isJwtSignedWith } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/jwt.js';
-import { disclosedClaims, isBound, readSdJwt } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/sd-jwt.js';
+import {
+  coordinatesOf,
+  isSignedWith,
+  pointOf,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/es256.js';
+import {
+  decodeJson,
+  fromBase64Url,
+  isJwtSignedWith,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/jwt.js';
+import {
+  disclosedClaims,
+  isBound,
+  readSdJwt,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/sd-jwt.js';
 import { holderIn } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/wallet-form.js';
 
 /** @param {string} json */
@@ -69,7 +84,9 @@ test('ES256 gives each case of Wycheproof its verdict', NEEDS_VECTORS, async () 
 
 test('the published SD-JWTs are verified, with nested claims and key binding', NEEDS_VECTORS, async () => {
   const issuer = holderIn({ jwk: JSON.parse(published('sd-jwt/issuer-public.jwk')) }) ?? '';
-  const examples = ['sd_jwt_vc', 'simple_structured', 'with_kb'].map((name) => readSdJwt(published(`sd-jwt/${name}.jwt`)));
+  const examples = ['sd_jwt_vc', 'simple_structured', 'with_kb'].map((name) =>
+    readSdJwt(published(`sd-jwt/${name}.jwt`)),
+  );
   for (const { jwt } of examples) {
     assert.equal(await isJwtSignedWith(jwt, issuer), true);
   }

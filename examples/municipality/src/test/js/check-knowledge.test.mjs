@@ -6,7 +6,10 @@ import { verifyProof } from '#gateway/tallystick.js';
 import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
 import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';
-import { keptKnowledge, renewKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/store.js';
+import {
+  keptKnowledge,
+  renewKnowledge,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/store.js';
 
 /**
  * A browser with an empty cache.

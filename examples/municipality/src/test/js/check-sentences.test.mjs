@@ -3,9 +3,17 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { newCode } from '#kit/codes.js';
 import { DAY, HOUR, MINUTE } from '#kit/time.js';
-import { challengeOf, newChallenge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/challenge.js';
+import {
+  challengeOf,
+  newChallenge,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/challenge.js';
 import { checkCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/verdict.js';
-import { ageInWords, toneOf, valueInWords, verdictInWords } from '../../main/resources/org/tallystick/examples/municipality/pages/check/sentence.js';
+import {
+  ageInWords,
+  toneOf,
+  valueInWords,
+  verdictInWords,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/sentence.js';
 
 /** @param {import('./check-fixtures.mjs').RecordedCase} recorded */
 function verdictOf({ text, now, challenge }) {

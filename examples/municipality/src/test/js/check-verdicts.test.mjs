@@ -2,10 +2,20 @@ import { CASES, KNOWLEDGE, recordedCase } from './check-fixtures.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fromHex } from '#gateway/tallystick.js';
-import { fromBase45, toBase45 } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/base45.js';
+import {
+  fromBase45,
+  toBase45,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/base45.js';
 import { readCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/certificate.js';
-import { coordinatesOf, newHolderKey } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/es256.js';
-import { readJwt, signJwt, toBase64Url } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/jwt.js';
+import {
+  coordinatesOf,
+  newHolderKey,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/es256.js';
+import {
+  readJwt,
+  signJwt,
+  toBase64Url,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/jwt.js';
 import { checkCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/verdict.js';
 
 const FORMS = ['PAPER', 'WALLET'];
@@ -57,7 +67,12 @@ async function heldBy(form, { point, privateKey }) {
   }
   const [issued, ...rest] = text.split('~');
   const coordinates = fromHex(coordinatesOf(point) ?? '');
-  const jwk = { kty: 'EC', crv: 'P-256', x: toBase64Url(coordinates.slice(0, 32)), y: toBase64Url(coordinates.slice(32)) };
+  const jwk = {
+    kty: 'EC',
+    crv: 'P-256',
+    x: toBase64Url(coordinates.slice(0, 32)),
+    y: toBase64Url(coordinates.slice(32)),
+  };
   const [, ...others] = (await signJwt('', { ...readJwt(issued).payload, cnf: { jwk } }, privateKey)).split('.');
   return readCertificate([[issued.split('.')[0], ...others].join('.'), ...rest].join('~'));
 }

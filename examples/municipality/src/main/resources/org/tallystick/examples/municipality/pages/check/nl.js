@@ -14,12 +14,18 @@ export default {
   'verdict.VALID': 'Geldig volgens de stand van {asOf:moment}: {title} van {issuer}, {whom}.',
   'verdict.REVOKED': 'Niet geldig volgens de stand van {asOf:moment}: {certificate} is ingetrokken.',
   'verdict.EXPIRED': 'Niet geldig: {certificate} is verlopen.',
-  'verdict.NOT_YET_VALID': 'Nog niet geldig: {certificate} is van {from:moment}; kijk of de klok van dit apparaat goed staat.',
-  'verdict.KEY_STOLEN': 'Niet geldig volgens de stand van {asOf:moment}: de verklaring is getekend met een gestolen sleutel, dus de ' + 'houder moet een nieuwe aanvragen.',
+  'verdict.NOT_YET_VALID':
+    'Nog niet geldig: {certificate} is van {from:moment}; kijk of de klok van dit apparaat goed staat.',
+  'verdict.KEY_STOLEN':
+    'Niet geldig volgens de stand van {asOf:moment}: de verklaring is getekend met een gestolen sleutel, dus de ' +
+    'houder moet een nieuwe aanvragen.',
   'verdict.FORGED': 'Niet geldig: deze verklaring is gewijzigd, of de uitgever heeft haar nooit getekend.',
   'verdict.OUTSIDE_TERMS': 'Niet geldig: de sleutel die deze verklaring tekende, mocht haar niet afgeven.',
-  'verdict.UNKNOWN': 'Niet geldig volgens de stand van {asOf:moment}: uitgever of soort is onbekend; probeer nieuwere ' + 'lijsten als de verklaring erg nieuw is.',
-  'verdict.NOT_THE_HOLDER': 'Niet bewezen: dit is niet het antwoord van de houder op uw code, dus het kan een kopie of van een ander zijn.',
+  'verdict.UNKNOWN':
+    'Niet geldig volgens de stand van {asOf:moment}: uitgever of soort is onbekend; probeer nieuwere ' +
+    'lijsten als de verklaring erg nieuw is.',
+  'verdict.NOT_THE_HOLDER':
+    'Niet bewezen: dit is niet het antwoord van de houder op uw code, dus het kan een kopie of van een ander zijn.',
   'verdict.UNREADABLE': 'Niet geldig: dit is geen verklaring, of er ontbreekt een deel.',
   'certificate.this': 'deze verklaring',
   'certificate.of': 'deze verklaring ({names})',
@@ -33,7 +39,9 @@ export default {
   'fact.ends': 'Loopt af',
 
   'challenge.title': 'Is de verklaring echt van deze persoon?',
-  'challenge.why': 'Een QR-code is te kopiëren. Een verklaring op een telefoon kan bewijzen dat ze geen kopie is, ' + 'ook zonder naam.',
+  'challenge.why':
+    'Een QR-code is te kopiëren. Een verklaring op een telefoon kan bewijzen dat ze geen kopie is, ' +
+    'ook zonder naam.',
   'challenge.ask': 'Vraag om bewijs',
   'challenge.step1': 'Laat de houder deze code scannen of typen op de eigen telefoon.',
   'challenge.step2': 'Lees binnen tien minuten de QR-code die de telefoon dan toont.',
@@ -43,8 +51,10 @@ export default {
   'lists.age': 'De lijsten van uitgevers en intrekkingen zijn {age}: stand van {time:moment}, blok {height:number}.',
   'lists.stale': 'Latere intrekkingen zijn hier niet bekend.',
   'lists.offline': 'Nieuwere lijsten ophalen lukt nu niet. U kunt gewoon controleren.',
-  'lists.rejected': 'De aangeboden lijsten zijn beschadigd, te oud of van een ander grootboek. De eerdere blijven in gebruik.',
-  'lists.clockBehind': 'De klok van dit apparaat loopt achter. Zet hem goed, anders kan een verlopen verklaring geldig lijken.',
+  'lists.rejected':
+    'De aangeboden lijsten zijn beschadigd, te oud of van een ander grootboek. De eerdere blijven in gebruik.',
+  'lists.clockBehind':
+    'De klok van dit apparaat loopt achter. Zet hem goed, anders kan een verlopen verklaring geldig lijken.',
   'lists.renew': 'Haal nieuwere lijsten op',
   'lists.save': 'Bewaar alleen de lijsten',
   'lists.fileName': 'lijsten.proof',
@@ -57,18 +67,24 @@ export default {
   'age.days.one': '{count} dag oud',
 
   'privacy.title': 'De controle blijft bij u',
-  'privacy.served': 'Deze pagina controleert op uw apparaat, ook zonder internet. Van een verklaring wordt niets ' + 'verstuurd of bewaard.',
+  'privacy.served':
+    'Deze pagina controleert op uw apparaat, ook zonder internet. Van een verklaring wordt niets ' +
+    'verstuurd of bewaard.',
   'privacy.saved': 'Deze bewaarde kopie maakt nooit verbinding. Van een verklaring wordt niets bewaard.',
   'saved.save': 'Bewaar deze pagina',
   'saved.fileName': 'verklaring-controleren.html',
   'saved.newer': 'Gebruik nieuwere lijsten uit een bestand',
   'saved.taken': 'Deze lijsten zijn in gebruik tot u de pagina sluit.',
   'ledger.question': 'Wie vertrouwt deze pagina?',
-  'ledger.explanation': 'Alleen lijsten die de leden van dit grootboek hebben getekend. Vergelijk het kenmerk met een andere ' + 'bron, zoals een ander lid.',
+  'ledger.explanation':
+    'Alleen lijsten die de leden van dit grootboek hebben getekend. Vergelijk het kenmerk met een andere ' +
+    'bron, zoals een ander lid.',
   'ledger.name': 'Grootboek',
   'ledger.id': 'Kenmerk',
 
   'reason.NoChallenge': 'Dit is geen code van een controle. Vraag om de code die met een Q begint.',
-  'reason.ChallengeOver': 'Uw code is ouder dan tien minuten. Kies “Controleer zonder bewijs” en vraag daarna opnieuw om bewijs.',
-  'reason.OlderKnowledge': 'De aangeboden lijsten zijn ouder dan de lijsten die in gebruik zijn, en zijn dus niet overgenomen.',
+  'reason.ChallengeOver':
+    'Uw code is ouder dan tien minuten. Kies “Controleer zonder bewijs” en vraag daarna opnieuw om bewijs.',
+  'reason.OlderKnowledge':
+    'De aangeboden lijsten zijn ouder dan de lijsten die in gebruik zijn, en zijn dus niet overgenomen.',
 };

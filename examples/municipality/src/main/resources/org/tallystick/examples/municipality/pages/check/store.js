@@ -58,7 +58,9 @@ export async function renewKnowledge(genesis) {
     const kept = await keptKnowledge(genesis);
     try {
       const file = await fetchBytes(KNOWLEDGE);
-      const knowledge = await (kept ? updateKnowledge(kept, genesis, file, trust) : readKnowledge(genesis, file, trust));
+      const knowledge = await (kept
+        ? updateKnowledge(kept, genesis, file, trust)
+        : readKnowledge(genesis, file, trust));
       const cache = await caches.open(CACHE);
       await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined); // a full disk stops no check
       return { knowledge };

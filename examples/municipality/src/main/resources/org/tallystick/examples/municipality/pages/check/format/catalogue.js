@@ -98,7 +98,7 @@ function readKey(row, key, confirmedAt) {
     from: secondsOf(terms.from),
     signsUntil: secondsOf(signsUntil),
     expires: secondsOf(terms.expires),
-    isStolen: stolen !== null,
+    isStolen: stolen !== undefined,
     statusList: join(listOf(statusPages, (page) => row('statusPages', { key, page }) ?? new Uint8Array(PAGE_BYTES))),
     vouched: new Set(listOf(voucherPages, (page) => row('vouchers', { key, page }).fingerprints).flat()),
   };

@@ -59,7 +59,7 @@ function checkStrict(json) {
       }
     } else if (number) {
       const isWhole = /^(0|-?[1-9]\d{0,18})$/.test(number);
- check(isWhole && BigInt.asIntN(64, BigInt(number)) === BigInt(number), 'a number is not whole, or too large');
+      check(isWhole && BigInt.asIntN(64, BigInt(number)) === BigInt(number), 'a number is not whole, or too large');
     } else if ('[{'.includes(token)) {
       check(levels.push(new Set()) <= MAX_DEPTH, 'the JSON is nested too deeply');
     } else {
