@@ -50,6 +50,13 @@ test('green needs a valid certificate, a subject, and knowledge of at most a day
   assert.equal(await tone('PAPER, revoked'), 'bad');
 });
 
+test('a genuine answer "too young" is never green', async () => {
+  const { statement } = await verdictOf(recordedCase('PAPER, 18 a day after the issue'));
+  assert.ok(statement);
+  assert.equal(toneOf({ outcome: 'VALID', statement: { ...statement, subject: 'PROVEN' } }, 0, 0), 'warn');
+  assert.deepEqual(statement.shown.map(valueInWords), ['no, not on the day of issue']);
+});
+
 test('a date that no calendar has is shown as it is', () => {
   const field = { name: 'born', label: { en: '', nl: '' }, type: /** @type {const} */ ('DATE'), identifies: true };
   const shown = ['2001-12-31', '1960-00-00', '2001-02-30'].map((value) => valueInWords({ field, value }));

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,16 @@ abstract class TownBrowser extends InBrowser {
     private static final int PHONE = 360;
     private static final int DESK = 1280;
     private static final int MAX_TABS = 200;
+
+    /** A camera that looks at a picture. */
+    private static final String CAMERA = """
+            async png => {
+              const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), one => one.charCodeAt(0))]));
+              const canvas = Object.assign(document.createElement('canvas'), { width: 960, height: 720 });
+              let size = 0;
+              setInterval(() => canvas.getContext('2d').drawImage(image, 200, 80, 520 + ++size % 40, 520 + size % 40), 100);
+              navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
+            }""";
 
     private static final Map<Cast, MadeUpTown> SHARED = new ConcurrentHashMap<>();
 
@@ -185,6 +196,11 @@ abstract class TownBrowser extends InBrowser {
     /** Toggles the box with a name. */
     void tick(Page page, String name) {
         operate(first(page.locator("[name=" + name + "]")), "Space");
+    }
+
+    /** Gives a page a camera that looks at a picture. */
+    static void showToCamera(Page page, byte[] png) {
+        page.evaluate(CAMERA, Base64.getEncoder().encodeToString(png));
     }
 
     /** Chooses a file in the first field for one. */

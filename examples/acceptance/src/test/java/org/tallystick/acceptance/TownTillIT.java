@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import javax.imageio.ImageIO;
@@ -43,16 +42,6 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
 /** Paying, on the parent's phone and at the till. */
 class TownTillIT extends TownBrowser {
-    /** A camera that looks at a picture. */
-    private static final String CAMERA = """
-            async png => {
-              const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), one => one.charCodeAt(0))]));
-              const canvas = Object.assign(document.createElement('canvas'), { width: 960, height: 720 });
-              let size = 0;
-              setInterval(() => canvas.getContext('2d').drawImage(image, 200, 80, 520 + ++size % 40, 520 + size % 40), 100);
-              navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
-            }""";
-
     /** Web Crypto as older browsers have it. */
     private static final String WITHOUT_ED25519 = """
             for (const name of ['generateKey', 'importKey', 'sign', 'verify']) {
@@ -102,8 +91,7 @@ class TownTillIT extends TownBrowser {
     }
 
     private void film() {
-        till.evaluate(
-                CAMERA, Base64.getEncoder().encodeToString(phone.locator(".qr").screenshot()));
+        showToCamera(till, phone.locator(".qr").screenshot());
         press(till, "Scan with the camera|Scan met de camera");
     }
 

@@ -32,6 +32,7 @@ export default {
   'whom.NOT_SHOWN': 'but it does not show whose it is',
   'value.yes': 'yes',
   'value.no': 'no',
+  'value.notAtIssue': 'no, not on the day of issue',
   'fact.issued': 'Issued',
   'fact.ends': 'Ends',
 

@@ -35,6 +35,7 @@ export default {
   'whom.NOT_SHOWN': 'maar er staat niet in van wie ze is',
   'value.yes': 'ja',
   'value.no': 'nee',
+  'value.notAtIssue': 'nee, niet op de dag van afgifte',
   'fact.issued': 'Afgegeven',
   'fact.ends': 'Loopt af',
 

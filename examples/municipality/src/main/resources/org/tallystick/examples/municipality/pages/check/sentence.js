@@ -8,11 +8,19 @@ import { t } from './texts.js';
 /** Older knowledge gets a warning, and no green verdict. */
 const FRESH = DAY;
 
+/** @param {Statement['shown'][number]} shown */
+function isTooYoung({ field, value }) {
+  return field.age !== undefined && value === 'false';
+}
+
 /**
  * @param {Statement['shown'][number]} shown
  * @returns {string}
  */
 export function valueInWords({ field, value }) {
+  if (isTooYoung({ field, value })) {
+    return t('value.notAtIssue');
+  }
   if (field.type === 'YES_NO') {
     return t(value === 'true' ? 'value.yes' : 'value.no');
   }
@@ -67,7 +75,8 @@ export function isStale(asOf, now) {
 }
 
 /**
- * Green is only for a valid certificate that shows whose it is, by fresh knowledge.
+ * Green is only for a valid certificate that shows whose it is, by fresh knowledge. A genuine "not yet 18" is not
+ * green either: a reader in a hurry sees only the colour.
  * @param {Verdict} verdict
  * @param {number} asOf
  * @param {number} now
@@ -77,7 +86,8 @@ export function toneOf({ outcome, statement }, asOf, now) {
   if (outcome !== 'VALID') {
     return 'bad';
   }
-  return statement?.subject === 'NOT_SHOWN' || isStale(asOf, now) ? 'warn' : 'good';
+  const needsCare = statement?.subject === 'NOT_SHOWN' || statement?.shown.some(isTooYoung) || isStale(asOf, now);
+  return needsCare ? 'warn' : 'good';
 }
 
 /**

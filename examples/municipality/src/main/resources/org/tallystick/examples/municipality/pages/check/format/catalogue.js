@@ -8,7 +8,15 @@ import { SCHEMA } from './schema.js';
 /** @import { ClaimedValue } from '../../../js/client/claims.js' */
 
 /** @typedef {{nl: string, en: string}} Wording */
-/** @typedef {{name: string, label: Wording, type: 'TEXT' | 'DATE' | 'NUMBER' | 'YES_NO', identifies: boolean}} Field */
+
+/**
+ * @typedef {object} Field
+ * @property {string} name
+ * @property {Wording} label
+ * @property {'TEXT' | 'DATE' | 'NUMBER' | 'YES_NO'} type
+ * @property {boolean} identifies whether a checker compares it with an identity card
+ * @property {{field: string, years: number}} [age] for an answer that was derived on the day of issue
+ */
 
 /**
  * As `Certificates.Definition`, but `longest` is in seconds.
