@@ -24,7 +24,7 @@ export const narrow = true;
 function saveCopy(genesis, { chainId, file }) {
   const { checkpoint, acceptRecoveries = [] } = storedTrust(chainId);
   /** @type {BuiltIn} */
-  const data = { chainId, genesis, checkpoint: checkpoint && toHex(checkpoint), acceptRecoveries, lists: toHex(file) };
+  const data = { genesis, checkpoint: checkpoint && toHex(checkpoint), acceptRecoveries, lists: toHex(file) };
   return savePage(t('saved.fileName'), { entry: new URL('saved.js', import.meta.url).href, data });
 }
 

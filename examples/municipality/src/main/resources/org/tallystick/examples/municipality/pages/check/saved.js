@@ -1,6 +1,6 @@
 // The entry of a saved copy of the checker's page. It cannot connect, so newer lists come as a file.
 import { fromHex, readGenesis } from '../../tallystick.js';
-import { card, el, ensure, fill, output } from '../kit/kit.js';
+import { card, el, fill, output } from '../kit/kit.js';
 import { showSavedPage } from '../kit/saved-page.js';
 import { drawChecker } from './checker.js';
 import { readKnowledge, updateKnowledge } from './format/knowledge.js';
@@ -10,7 +10,6 @@ import { t } from './texts.js';
 /**
  * What a saved copy trusts and knows. Bytes are hexadecimal.
  * @typedef {object} BuiltIn
- * @property {string} chainId
  * @property {string} genesis
  * @property {string} [checkpoint]
  * @property {readonly string[]} acceptRecoveries
@@ -33,9 +32,8 @@ function listsField(take) {
 }
 
 /** @param {BuiltIn} builtIn */
-async function drawSaved({ chainId, checkpoint, acceptRecoveries, ...bytes }) {
+async function drawSaved({ checkpoint, acceptRecoveries, ...bytes }) {
   const genesis = await readGenesis(fromHex(bytes.genesis));
-  ensure(genesis.chainId === chainId, 'BAD_PROOF');
   const trust = { checkpoint: checkpoint ? fromHex(checkpoint) : undefined, acceptRecoveries };
   const lists = listsStatus({ knowledge: await readKnowledge(genesis, fromHex(bytes.lists), trust) });
   const field = listsField(async (file) =>

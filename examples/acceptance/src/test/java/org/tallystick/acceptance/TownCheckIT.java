@@ -1,0 +1,165 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.BarcodeFormat;
+import com.google.zxing.EncodeHintType;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.QRCodeWriter;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.certificates.CertificateHolder;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
+import org.tallystick.model.Bytes;
+
+/** The page on which a landlord checks a certificate: served, without connection, and as a saved file. */
+class TownCheckIT extends TownBrowser {
+    private static final Certified EXTRACT =
+            CertificateDesk.extract("Noor Çelik-de Wit", LocalDate.of(1994, 3, 5), "Spaarne 100%, Haarlem");
+
+    private static final int PICTURE_SIDE = 600;
+    private static final int WHITE = 0xffffff;
+
+    /** All that a page's origin has stored. */
+    private static final String STORED = """
+            async () => {
+              const kept = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
+              return JSON.stringify([localStorage, sessionStorage, document.cookie, location.href, history.length,
+                await indexedDB.databases(), kept.flat().map(request => request.url).sort()]);
+            }""";
+
+    private final CertificateDesk desk = new CertificateDesk(town).open();
+    private final List<String> requests = new ArrayList<>();
+
+    @Test
+    void aLandlordChecksWithoutSendingOrKeepingAnythingAlsoOffline() throws Exception {
+        speak("nl");
+        HeldCertificate held = desk.onPhone(EXTRACT);
+        CertificateView certificate = held.certificate();
+        Page page = open("check");
+        look(page, "De lijsten van uitgevers", "check");
+        page.evaluate("() => navigator.serviceWorker.ready");
+        Object stored = page.evaluate(STORED);
+        page.onRequest(request -> requests.add(request.url()));
+
+        showToCamera(page, qrCode(certificate.paper()));
+        press(page, "Scan met de camera");
+        look(page, "voor Noor Çelik-de Wit, 5 maart 1994; vergelijk dat", "check-valid");
+        press(page, "Wis het scherm");
+        assertThat(page.content()).doesNotContain("Noor");
+        proveAgeOnly(page, held);
+        assertThat(requests).isEmpty();
+        assertThat(page.evaluate(STORED)).isEqualTo(stored);
+
+        desk.revoke(List.of(certificate));
+        page.context().setOffline(true);
+        page.reload();
+        choose(page, "wallet.txt", (certificate.sdJwt() + "\n").getBytes(StandardCharsets.UTF_8));
+        read(page, "Geldig volgens de stand van");
+        read(page, "Nieuwere lijsten ophalen lukt nu niet");
+        page.context().setOffline(false);
+        press(page, "Haal nieuwere lijsten op");
+        page.waitForFunction("() => !document.querySelector('[aria-disabled]')");
+        paste(page, certificate.paper());
+        look(page, "is ingetrokken", "check-revoked");
+    }
+
+    /** An answer counts once: offered again it is a copy, with and without a new challenge. */
+    private void proveAgeOnly(Page page, HeldCertificate held) throws Exception {
+        Kind kind = desk.knowledge()
+                .check(held.certificate().paper(), town.now())
+                .shown()
+                .orElseThrow()
+                .kind();
+        String ageOnly = CertificateHolder.show(held.certificate().paper(), kind, Set.of("adult"));
+        press(page, "Vraag om bewijs");
+        look(page, "Laat de houder deze code", "check-challenge");
+        Challenge challenge =
+                new Challenge("in-person", page.innerText(".challenge .code").replace(" ", ""));
+        String answer = CertificateHolder.answer(ageOnly, held.key(), challenge, town.now());
+        paste(page, answer);
+        look(page, "van wie de telefoon uw code heeft beantwoord", "check-proven");
+        assertThat(page.innerText("main")).contains("18 jaar of ouder").doesNotContain("Noor", "1994");
+
+        paste(page, answer);
+        read(page, "er staat niet in van wie ze is");
+        press(page, "Vraag om bewijs");
+        paste(page, answer);
+        read(page, "Niet bewezen");
+    }
+
+    @Test
+    void aSavedCopyNeedsNoServiceAndTakesOnlyNewerLists(@TempDir Path folder) throws Exception {
+        speak("en");
+        CertificateView certificate = desk.onPaper(List.of(EXTRACT)).get(0);
+        Bytes older = desk.knowledgeFile();
+        Page served = open("check");
+        Path copy = folder.resolve("check.html");
+        served.waitForDownload(() -> press(served, "Save this page")).saveAs(copy);
+        desk.revoke(List.of(certificate));
+
+        Page page = visitor(language, 1280, copy.toUri().toString());
+        page.onRequest(request -> requests.add(request.url()));
+        page.setInputFiles("[name=photo]", new FilePayload("photo.png", "image/png", qrCode(certificate.paper())));
+        look(page, "for Noor Çelik-de Wit, 5 March 1994; compare that", "check-saved");
+
+        offerLists(page, desk.knowledgeFile(), "These lists are in use");
+        offerLists(page, older, "are older than those in use");
+        offerLists(page, older.slice(1, older.size() - 1), "are damaged");
+        paste(page, certificate.sdJwt());
+        look(page, "the issuer has revoked this certificate", "check-saved-revoked");
+        paste(page, certificate.sdJwt() + "WyJzYWx0IiwiYWR1bHQiLHRydWVd~");
+        read(page, "this certificate was changed");
+        assertThat(requests).isEmpty();
+    }
+
+    private void offerLists(Page page, Bytes file, String answer) {
+        page.setInputFiles("[name=lists]", new FilePayload("lists.proof", "application/octet-stream", file.toArray()));
+        read(page, answer);
+    }
+
+    private void paste(Page page, String text) {
+        if (!page.isVisible("[name=certificate]")) {
+            press(page, "Or paste its text|Of plak de tekst");
+        }
+        type(page, "certificate", text);
+        press(page, "Check|Controleer");
+    }
+
+    /** A picture that another program than the town's has made. */
+    private static byte[] qrCode(String text) throws Exception {
+        BitMatrix code = new QRCodeWriter()
+                .encode(
+                        text,
+                        BarcodeFormat.QR_CODE,
+                        PICTURE_SIDE,
+                        PICTURE_SIDE,
+                        Map.of(EncodeHintType.ERROR_CORRECTION, "M"));
+        BufferedImage picture = new BufferedImage(PICTURE_SIDE, PICTURE_SIDE, BufferedImage.TYPE_INT_RGB);
+        for (int y = 0; y < PICTURE_SIDE; y++) {
+            for (int x = 0; x < PICTURE_SIDE; x++) {
+                picture.setRGB(x, y, code.get(x, y) ? 0 : WHITE);
+            }
+        }
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(picture, "png", png);
+        return png.toByteArray();
+    }
+}
