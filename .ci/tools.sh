@@ -1,4 +1,4 @@
-# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program and acceptance_tools.
+# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program, anvil_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$PATH:$root/target/tools/usr/bin"
@@ -66,6 +66,17 @@ vault_program() {
     echo "No vault found, so VaultKeysIT will be skipped: put it on the path." >&2
 }
 
+# Puts Foundry's anvil, a local Ethereum node, on the path. Debian has none; its makers publish it on npm.
+anvil_program() {
+    command -v anvil >/dev/null 2>&1 && return 0
+    tools npm:npm
+    platform=$(uname -sm | tr 'A-Z ' 'a-z-' | sed 's/x86_64/amd64/; s/aarch64/arm64/')
+    echo "Installing anvil from npm" >&2
+    mkdir -p "$root/target/tools/usr/bin"
+    (cd "$root/target/tools" && archive=$(npm pack --loglevel=error "@foundry-rs/anvil-$platform@1.7.1") &&
+        tar -xzf "$archive" -C usr/bin --strip-components=2 package/bin/anvil && rm "$archive")
+}
+
 # Installs all that the acceptance tier starts.
 acceptance_tools() {
     tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
@@ -75,4 +86,5 @@ acceptance_tools() {
         zbarimg:zbar-tools pdftoppm:poppler-utils
     java_25
     vault_program
+    anvil_program
 }

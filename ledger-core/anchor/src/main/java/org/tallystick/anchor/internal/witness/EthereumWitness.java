@@ -83,17 +83,25 @@ public final class EthereumWitness implements Witness {
         }
         EthereumAttempts attempts = stored.get();
         Attempt newest = attempts.newest();
-        // Asked before the receipts: if the nonce was spent by then and none of ours is found, another transaction has
-        // it.
-        boolean nonceSpent = node.nextNonce(newest.sender(), Tag.FINALIZED) > newest.nonce();
         Optional<EthereumReceipt> receipt = find(attempts);
         if (receipt.isPresent()) {
             return confirm(receipt.get(), digest, attempts);
         }
-        if (nonceSpent || newest.chainId() != chainId || !newest.sender().equals(key.address())) {
-            return isOverdue(newest) ? signWithNewNonce(digest, stored) : waitFor(attempts);
+        boolean sameAccount = newest.chainId() == chainId && newest.sender().equals(key.address());
+        if (sameAccount && !isSpent(newest, Tag.LATEST)) {
+            return send(digest, attempts);
         }
-        return send(digest, attempts);
+        boolean startOver = isOverdue(newest) && (!sameAccount || isOutrun(attempts));
+        return startOver ? signWithNewNonce(digest, stored) : waitFor(attempts);
+    }
+
+    /** Whether another transaction has the nonce for good. The receipts are asked last, since ours may be mined meanwhile. */
+    private boolean isOutrun(EthereumAttempts attempts) throws IOException {
+        return isSpent(attempts.newest(), Tag.FINALIZED) && find(attempts).isEmpty();
+    }
+
+    private boolean isSpent(Attempt attempt, Tag block) throws IOException {
+        return node.nextNonce(attempt.sender(), block) > attempt.nonce();
     }
 
     /** Damaged state is dropped: a second transaction costs less than an anchor that never comes. */
@@ -119,8 +127,10 @@ public final class EthereumWitness implements Witness {
     }
 
     private Progress confirm(EthereumReceipt receipt, Hash digest, EthereumAttempts attempts) throws IOException {
-        if (node.block(Tag.FINALIZED).number() < receipt.blockNumber()) {
-            return waitFor(attempts.mined());
+        for (EthereumNode asked : nodes) {
+            if (asked.block(Tag.FINALIZED).number() < receipt.blockNumber()) {
+                return waitFor(attempts.mined());
+            }
         }
         WitnessTrust.Finding first = receipt.checkAt(node, digest);
         if (!(first instanceof WitnessTrust.Confirmed confirmed)) {
@@ -144,7 +154,7 @@ public final class EthereumWitness implements Witness {
         } catch (RpcError e) {
             refusal = node.knows(newest.hash()) ? Optional.empty() : Optional.of(e.getMessage());
         }
-        if (node.nextNonce(newest.sender(), Tag.LATEST) > newest.nonce()) {
+        if (isSpent(newest, Tag.LATEST)) {
             return waitFor(attempts); // just mined, or outrun by another transaction; finality will tell
         }
         if (node.balance(newest.sender()).compareTo(newest.fees().maxCost()) < 0) {

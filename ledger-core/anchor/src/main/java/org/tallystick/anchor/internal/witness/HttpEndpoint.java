@@ -89,6 +89,7 @@ public final class HttpEndpoint implements Endpoint {
         byte[] run(byte[] request) throws IOException {
             try {
                 send(request);
+                requireWanted();
                 int status = connection.getResponseCode();
                 if (status != HttpURLConnection.HTTP_OK) {
                     throw new IOException("HTTP status " + status);
@@ -103,8 +104,12 @@ public final class HttpEndpoint implements Endpoint {
         /** Closing would wait for a read of the body; that read ends the exchange itself when it returns. */
         void abandon() {
             abandoned = true;
-            if (!readingBody) {
-                connection.disconnect();
+            try {
+                if (!readingBody) {
+                    connection.disconnect();
+                }
+            } catch (RuntimeException closedMeanwhile) {
+                // The JDK's connection is not safe for two threads; the exchange has just closed it itself.
             }
         }
 

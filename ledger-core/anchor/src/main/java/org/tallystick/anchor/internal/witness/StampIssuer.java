@@ -39,7 +39,7 @@ import org.bouncycastle.tsp.TimeStampResponse;
 import org.bouncycastle.tsp.TimeStampResponseGenerator;
 import org.bouncycastle.tsp.TimeStampTokenGenerator;
 import org.bouncycastle.util.CollectionStore;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -123,10 +123,17 @@ public final class StampIssuer {
             tokens.setLocale(Locale.ROOT);
             tokens.addCertificates(new CollectionStore<>(enclosed));
             return new TimeStampResponseGenerator(tokens, TSPAlgorithms.ALLOWED)
-                    .generate(request, new BigInteger(120, JdkProvider.random()), Date.from(time));
+                    .generate(request, serialOf(request, time), Date.from(time));
         } catch (OperatorCreationException | TSPException e) {
             throw new IOException("the made-up authority cannot sign", e);
         }
+    }
+
+    /** Different stamps get different numbers, without a counter. */
+    private static BigInteger serialOf(TimeStampRequest request, Instant time) throws IOException {
+        BigInteger ofRequest =
+                new BigInteger(1, Sha256.hash(request.getEncoded()).toArray(), 0, 12);
+        return BigInteger.valueOf(time.getEpochSecond()).shiftLeft(96).add(ofRequest);
     }
 
     private X509v3CertificateBuilder certificate(X500Name subject, SeededSigner key, Instant from, Instant until)

@@ -85,7 +85,10 @@ public final class StampVerifier {
             TimeStampToken token = read(confirmed);
             List<X509CertificateHolder> chain =
                     chainOf(signerOf(token).orElseThrow(), token).orElseThrow();
-            List<X509CertificateHolder> needed = chain.subList(0, Math.max(1, chain.size() - 1));
+            List<X509CertificateHolder> needed = chain.stream()
+                    .filter(link ->
+                            link.equals(chain.get(0)) || !link.getIssuer().equals(link.getSubject()))
+                    .toList();
             if (certificatesIn(token).containsAll(needed)) {
                 return confirmed;
             }

@@ -1,0 +1,95 @@
+package org.tallystick.anchor.internal.witness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.anchor.internal.witness.TestAuthority.ca;
+import static org.tallystick.anchor.internal.witness.TestAuthority.selfSigned;
+import static org.tallystick.anchor.internal.witness.TestAuthority.stamping;
+import static org.tallystick.anchor.internal.witness.TestAuthority.trusting;
+import static org.tallystick.anchor.internal.witness.TestAuthority.year;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.bouncycastle.tsp.TimeStampRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.anchor.Witness.Progress;
+import org.tallystick.anchor.WitnessTrust.Confirmed;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The lies that the made-up authority can tell are in its own test. */
+class StampWitnessTest {
+    private static final Hash DIGEST = Sha256.hash(Bytes.utf8("a checkpoint"));
+
+    private final TestAuthority root = selfSigned("root", "root", 2040, ca());
+    private final TestAuthority middle = root.issue("middle", 2035, ca());
+    private final TestAuthority signer = middle.issue("signer", 2030, stamping());
+    private Instant now = year(2025);
+
+    StampWitnessTest() throws IOException {}
+
+    @Test
+    void theReceiptHasTheCertificatesThatTheAuthorityLeftOut() throws IOException {
+        Progress.Fixed fixed = (Progress.Fixed) ask(request -> answer(request, now));
+
+        assertThat(fixed.expires()).contains(year(2030));
+        assertThat(new StampVerifier(trusting(root)).check(fixed.evidence(), DIGEST))
+                .isEqualTo(new Confirmed("signer", now, fixed.expires()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-301, false", "-300, true", "300, true", "301, false"})
+    void theAuthoritysClockMayDifferByFiveMinutes(long seconds, boolean accepted) throws IOException {
+        assertThat(ask(request -> answer(request, now.plusSeconds(seconds))))
+                .isInstanceOf(accepted ? Progress.Fixed.class : Progress.Failed.class);
+    }
+
+    @Test
+    void anyTimeBetweenRequestAndAnswerIsRight() throws IOException {
+        Progress progress = ask(request -> {
+            now = year(2027);
+            return answer(request, year(2026));
+        });
+
+        assertThat(progress).isInstanceOf(Progress.Fixed.class);
+    }
+
+    @Test
+    void aReplayedAnswerIsRefused() throws IOException {
+        List<byte[]> answers = new ArrayList<>();
+        Endpoint replaying = request -> {
+            answers.add(answer(request, now));
+            return answers.get(0);
+        };
+
+        assertThat(ask(replaying)).isInstanceOf(Progress.Fixed.class);
+        assertThat(((Progress.Failed) ask(replaying)).reason()).contains("nonce");
+    }
+
+    @Test
+    void anAuthorityThatGoesOnAfterItsCertificateHasEndedIsRefused() throws IOException {
+        now = year(2031);
+
+        assertThat(ask(request -> answer(request, now))).isInstanceOf(Progress.Failed.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "3c68746d6c3e", "3000", "30053003020100", "30053003020103"})
+    void anAnswerWithoutAStampIsAFailure(String hex) throws IOException {
+        assertThat(((Progress.Failed) ask(request -> Bytes.fromHex(hex).toArray())).reason())
+                .startsWith("the authority gave no stamp");
+    }
+
+    private byte[] answer(byte[] request, Instant time) throws IOException {
+        return signer.answer(new TimeStampRequest(request), time, signer).getEncoded();
+    }
+
+    private Progress ask(Endpoint authority) throws IOException {
+        return new StampWitness("tsa", authority, trusting(middle, root), () -> now).advance(DIGEST, Bytes.EMPTY);
+    }
+}

@@ -1,0 +1,58 @@
+package org.tallystick.anchor.internal.witness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.Witness.Progress;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Drives a witness as the service does. Every step has a new witness, so nothing but the state survives, as in a restart. */
+final class WitnessSteps {
+    private final Maker maker;
+    private final Hash digest;
+    Bytes state = Bytes.EMPTY;
+
+    interface Maker {
+        Witness make() throws IOException;
+    }
+
+    WitnessSteps(Maker maker, Hash digest) {
+        this.maker = maker;
+        this.digest = digest;
+    }
+
+    /** One step. */
+    Progress step() throws IOException {
+        try (Witness witness = maker.make()) {
+            Progress progress = witness.advance(digest, state);
+            if (progress instanceof Progress.Pending pending) {
+                state = pending.state();
+            }
+            return progress;
+        }
+    }
+
+    /** Steps until the witness wants a pause, and expects that it is still waiting. */
+    void waits() throws IOException {
+        assertThat(run()).isInstanceOf(Progress.Pending.class);
+    }
+
+    String fails() throws IOException {
+        Progress progress = run();
+        assertThat(progress).isInstanceOf(Progress.Failed.class);
+        return ((Progress.Failed) progress).reason();
+    }
+
+    Progress.Fixed isFixed() throws IOException {
+        Progress progress = run();
+        assertThat(progress).isInstanceOf(Progress.Fixed.class);
+        return (Progress.Fixed) progress;
+    }
+
+    private Progress run() throws IOException {
+        Progress progress = step();
+        return progress instanceof Progress.Pending pending && pending.pause().isZero() ? step() : progress;
+    }
+}
