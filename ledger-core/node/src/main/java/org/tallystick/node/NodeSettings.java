@@ -134,10 +134,11 @@ public final class NodeSettings implements AutoCloseable {
         return Optional.ofNullable(application);
     }
 
-    /** Adds the projection, the application and the gateway to a node, as far as it has them, and returns its builder. */
+    /** Adds projection, anchors, application and gateway to a node, as far as it has them, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
         Optional<HttpGateway> gateway = gateway();
         projection.ifPresent(node::service);
+        new AnchorSettings(this).addServiceTo(node);
         loadedApplication()
                 .ifPresent(loaded -> loaded.application()
                         .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
@@ -210,7 +211,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** As {@link #read}, for each item of a list. Callers also use it to hand the items to a builder that checks them. */
-    private <T> List<T> each(Setting setting, Function<String, T> reader) {
+    <T> List<T> each(Setting setting, Function<String, T> reader) {
         String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // a name can have spaces
         return read(
                 setting,
@@ -311,16 +312,17 @@ public final class NodeSettings implements AutoCloseable {
         return genesis;
     }
 
-    /** As {@link #founding}, with what {@link #application()} adds. */
+    /** As {@link #founding}, with what {@link #application()} and anchoring add. */
     public Genesis.Builder foundingWithApplication(String network, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = founding(network, withThoseOfApplication(contracts));
+        Genesis.Builder genesis = founding(network, withThoseOfSettings(contracts));
         application().ifPresent(loaded -> loaded.amendGenesis(genesis));
         return genesis;
     }
 
-    private List<Contract<?>> withThoseOfApplication(List<Contract<?>> contracts) {
+    private List<Contract<?>> withThoseOfSettings(List<Contract<?>> contracts) {
         List<Contract<?>> all = new ArrayList<>(contracts);
         application().ifPresent(loaded -> all.addAll(loaded.contracts()));
+        new AnchorSettings(this).addContractTo(all);
         return all;
     }
 
@@ -408,7 +410,7 @@ public final class NodeSettings implements AutoCloseable {
                     alone(begun, validator(DEVELOPER), account().publicKey()));
         }
         Genesis genesis = genesis();
-        withThoseOfApplication(contracts).forEach(node::contract);
+        withThoseOfSettings(contracts).forEach(node::contract);
         keys.votingDevice().ifPresent(node::additionalValidatorKey);
         node.service(keys.warnings());
         governor().ifPresent(node::governor);

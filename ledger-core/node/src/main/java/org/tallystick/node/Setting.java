@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import java.util.Locale;
+import org.tallystick.anchor.Witnesses;
 
 /** What can be set for one node. Help, completion in editors and error messages follow from this list. */
 public enum Setting {
@@ -41,7 +42,17 @@ public enum Setting {
     GATEWAY_CONNECTIONS("1000", "The connections that the gateway keeps open; half of them may be streams"),
     GATEWAY_WORK_MILLIS("100", "The milliseconds of work a second that the gateway does for one client"),
     GATEWAY_PROXIES("", "IP addresses or ranges of reverse proxies whose X-Forwarded-For names the client"),
-    GATEWAY_ORIGINS("", "https://HOST of other sites whose pages may call the gateway");
+    GATEWAY_ORIGINS("", "https://HOST of other sites whose pages may call the gateway"),
+    ANCHOR_AUTHORITIES("", "Addresses of RFC 3161 authorities that witness this node's anchors"),
+    ANCHOR_ROOTS("authorities.pem", "The file with the root certificates of those authorities"),
+    ANCHOR_ETHEREUM("", "JSON-RPC addresses of nodes of an Ethereum chain that witnesses the anchors"),
+    ANCHOR_ETHEREUM_CHAIN("", "The id of that chain"),
+    ANCHOR_ETHEREUM_KEY("ethereum.key", "The file with the key of the account that pays there"),
+    ANCHOR_ETHEREUM_MAX_GWEI(Long.toString(Witnesses.DEFAULT_MAX_COST_GWEI), "The most that one anchor may cost there"),
+    ANCHOR_MINUTES("60", "The minutes between two anchors"),
+    ANCHOR_RENEW_DAYS("30", "The days before a certificate ends at which its stamps are renewed"),
+    ANCHOR_KEY("anchor.p12", "The file or device with the key that signs checkpoints and their calls"),
+    ANCHOR_ML_DSA_KEY("", "The file with a key that signs checkpoints with ML-DSA too; none if empty");
 
     private final String preset;
     private final String meaning;
@@ -54,7 +65,7 @@ public enum Setting {
     /** The name in a file, such as {@code gateway.key-store}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT)
-                .replaceFirst("^(gateway|database)_", "$1.")
+                .replaceFirst("^(gateway|database|anchor)_", "$1.")
                 .replace('_', '-');
     }
 

@@ -197,7 +197,8 @@ class StarterTest {
                         "type",
                         setting.key()
                                         .matches(
-                                                "peers|recoveries|accepted-code|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)")
+                                                "peers|recoveries|accepted-code|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)"
+ + "|anchor\\.(authorities|ethereum)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (setting.preset().matches("true|false")

@@ -51,6 +51,7 @@ import picocli.CommandLine.Parameters;
             "  thresholds DECIDE RECOVER          how many governors are needed",
             "  delay TIME                         of decisions, such as 0s, 90m or 48h",
             "  mandate [PART]                     what this node's application needs",
+            "  anchoring                          what this node needs to make anchors",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -110,12 +111,16 @@ final class ProposeCommand implements Remote {
     @Override
     public Reply run(RunningNode node) throws Exception {
         List<EncodedCall> others = new ArrayList<>();
+        List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> words : ContractCommands.splitAtPlus(changes)) {
             if (!isRelease(words)) {
                 others.addAll(calls(node, words));
             }
+            if (words.equals(List.of("anchoring"))) {
+                AnchoringCommand.missingCode(node).filter(missing -> !code.contains(missing)).ifPresent(code::add);
+            }
         }
-        ReleasePlan plan = ReleasePlan.of(node, program.packagedCode());
+        ReleasePlan plan = ReleasePlan.of(node, code);
         Reply reply;
         if (others.isEmpty() && plan.changed().isEmpty()) {
             reply = Reply.ok("Nothing was proposed.");
@@ -195,6 +200,7 @@ final class ProposeCommand implements Remote {
                 List.of(new Change.RemoveGovernor(node.governor(words.get(1)).account()));
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
+            case "anchoring 0" -> AnchoringCommand.mandate(node);
             case "mandate 0" -> MandateParts.whole(mandate(node));
             case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
             // Every change ends the epoch, even one that sets the parameters that are in force.

@@ -65,6 +65,7 @@ import picocli.CommandLine.ScopeType;
             NotaryCommands.Notarize.class,
             NotaryCommands.Derive.class,
             NotaryAtNode.class,
+            AnchoringCommand.class,
             ProposeCommand.class,
             VoteCommand.class,
             CodeCommands.CheckJar.class,

@@ -1,0 +1,121 @@
+package org.tallystick.anchor.internal.service;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.testkit.ContractBench;
+
+/** The real contract without a node, for tasks whose steps the test takes. */
+final class AnchorBench implements AnchorLedger {
+    static final Duration INTERVAL = Duration.ofHours(1);
+
+    final ContractBench bench = new ContractBench(new Anchors());
+    final AccountId account = bench.grant(bench.account("anchorer"), Anchors.ANCHORER, "");
+    final List<Call<?>> calls = new ArrayList<>();
+    boolean isRunning = true;
+    boolean losesAnswers;
+    int blocksRead;
+
+    private final Set<Long> news = new HashSet<>();
+
+    AnchorSchedule schedule() {
+        return new AnchorSchedule(this, new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.empty()), INTERVAL);
+    }
+
+    /** Adds a block with a transaction of an application, and lets time pass. */
+    void work(Duration time) {
+        news.add(bench.nextHeight());
+        bench.skip(1);
+        bench.advance(time);
+    }
+
+    /** Takes steps until none is left at the present time. */
+    static void settle(AnchorTask... tasks) throws InterruptedException {
+        for (int round = 0; round < 100; round++) {
+            boolean hasMoved = false;
+            for (AnchorTask task : tasks) {
+                hasMoved |= task.attempt();
+            }
+            if (!hasMoved) {
+                return;
+            }
+        }
+        throw new AssertionError("the tasks never rest");
+    }
+
+    Anchors.Anchor last() {
+        return query(new Anchors.LastAnchorOf(account)).orElseThrow();
+    }
+
+    List<Anchors.Entry> entries() {
+        return LongStream.range(0, query(new Anchors.EntryCount()))
+                .mapToObj(number -> query(new Anchors.EntryOf(number)).orElseThrow())
+                .toList();
+    }
+
+    @Override
+    public Hash chainId() {
+        return ContractBench.CHAIN;
+    }
+
+    @Override
+    public AccountId account() {
+        return account;
+    }
+
+    @Override
+    public Instant now() {
+        return bench.now();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    @Override
+    public long height() {
+        return bench.nextHeight() - 1;
+    }
+
+    @Override
+    public boolean hasNews(long height) {
+        blocksRead++;
+        return news.contains(height);
+    }
+
+    @Override
+    public <R> R query(Query<R> query) {
+        try {
+            return bench.query(query);
+        } catch (ContractRevert e) {
+            throw new LedgerException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void call(Call<?> call) {
+        calls.add(call);
+        try {
+            bench.call(account, call);
+        } catch (ContractRevert e) {
+            throw new LedgerException(e.getMessage(), e);
+        }
+        if (losesAnswers) {
+            throw new LedgerException("the outcome is not known");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package org.tallystick.anchor.internal.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.anchor.internal.service.AnchorBench.INTERVAL;
+import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.anchor.HistoryHead;
+import org.tallystick.anchor.SignedNote;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.model.Bytes;
+
+class AnchorScheduleTest {
+    private final AnchorBench ledger = new AnchorBench();
+    private final AnchorSchedule schedule = ledger.schedule();
+
+    /** Lets the schedule run, gives its last anchor a receipt, and returns the size of that. */
+    private long anchor() throws InterruptedException {
+        settle(schedule);
+        Anchors.Anchor last = ledger.last();
+        if (last.receipts() == 0) {
+            Anchors.Stamp stamp = new Anchors.Stamp("kind", "one", ledger.now(), Optional.empty(), Bytes.utf8("token"));
+            ledger.call(new Anchors.AddReceipt(last.size(), stamp));
+        }
+        return last.size();
+    }
+
+    @Test
+    void theFirstAnchorIsPublishedAtOnce() throws Exception {
+        settle(schedule);
+
+        Anchors.Anchor anchor = ledger.last();
+        assertThat(HistoryHead.parse(SignedNote.parse(anchor.note()).text()))
+                .isEqualTo(new HistoryHead(ledger.chainId(), anchor.size(), anchor.root()));
+    }
+
+    @Test
+    void theNextNeedsItsTime() throws Exception {
+        long first = anchor();
+
+        ledger.work(INTERVAL.dividedBy(2));
+        assertThat(anchor()).isEqualTo(first);
+
+        ledger.bench.advance(INTERVAL.dividedBy(2));
+        long head = ledger.height();
+        assertThat(anchor()).isGreaterThan(head);
+    }
+
+    @Test
+    void anIdleLedgerGetsNoAnchorAndItsBlocksAreReadOnce() throws Exception {
+        long first = anchor();
+        ledger.bench.skip(2_500);
+
+        for (int day = 0; day < 10; day++) {
+            ledger.bench.advance(Duration.ofDays(1));
+            assertThat(anchor()).isEqualTo(first);
+        }
+        assertThat(ledger.blocksRead).isEqualTo(ledger.height() - first + 1);
+
+        ledger.work(Duration.ZERO);
+        assertThat(anchor()).isGreaterThan(first);
+    }
+
+    @Test
+    void anAnchorThatIsAskedForComesOnceAlsoOnAnIdleLedger() throws Exception {
+        long first = anchor();
+
+        schedule.hurry();
+        long second = anchor();
+
+        assertThat(second).isGreaterThan(first);
+        assertThat(anchor()).isEqualTo(second);
+    }
+
+    @Test
+    void theNextWaitsForAReceiptOfTheLast() throws Exception {
+        settle(schedule);
+
+        ledger.work(Duration.ofDays(9));
+        schedule.hurry();
+        settle(schedule);
+
+        assertThat(ledger.calls).hasSize(2);
+    }
+
+    @Test
+    void aRestartAfterTheCutPublishesThatAnchor() throws Exception {
+        ledger.losesAnswers = true;
+        settle(schedule);
+        long size = ledger.last().size();
+
+        ledger.losesAnswers = false;
+        settle(ledger.schedule());
+
+        assertThat(ledger.last().size()).isEqualTo(size);
+        assertThat(ledger.last().note().size()).isPositive();
+    }
+
+    @Test
+    void aNodeThatIsBehindSendsNothing() throws Exception {
+        ledger.isRunning = false;
+
+        settle(schedule);
+
+        assertThat(ledger.calls).isEmpty();
+    }
+
+    @Test
+    void withoutTheRoleNothingIsSentAndHealthSaysWhatToDo() throws Exception {
+        ledger.bench.decide(new AccessContract.Revoke(new AccessContract.Holder(Anchors.ANCHORER, ledger.account, "")));
+
+        settle(schedule);
+
+        assertThat(ledger.calls).isEmpty();
+        assertThat(schedule.warnings(ledger.now())).singleElement().asString().contains("role anchorer", "propose anchoring");
+    }
+}

@@ -1,0 +1,159 @@
+package org.tallystick.anchor.internal.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.anchor.Witness;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.contracts.anchors.Anchors.Entry;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Renewal, as the task of a witness carries it out. */
+class RenewalWatchTest {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final Duration MARGIN = Duration.ofDays(30);
+
+    @TempDir
+    private Path directory;
+
+    private final AnchorBench ledger = new AnchorBench();
+    private final AnchorSchedule schedule = ledger.schedule();
+    private final Instant firstEnd = ledger.now().plus(YEAR);
+    private Optional<Instant> certificateEnd = Optional.of(firstEnd);
+    private int requests;
+
+    /** A witness whose evidence is the digest. */
+    private WitnessTask task(String kind, String name) {
+        Witness witness = new Witness() {
+            @Override
+            public String kind() {
+                return kind;
+            }
+
+            @Override
+            public String name() {
+                return name;
+            }
+
+            @Override
+            public Progress advance(Hash digest, Bytes state) {
+                requests++;
+                return new Progress.Fixed(ledger.now(), certificateEnd, digest.toBytes());
+            }
+        };
+        return new WitnessTask(ledger, witness, directory, MARGIN);
+    }
+
+    private WitnessTask task() {
+        return task("rfc3161", "authority");
+    }
+
+    private List<Entry> renewals() {
+        return ledger.entries().stream().filter(entry -> entry.anchor().isEmpty()).toList();
+    }
+
+    @Test
+    void overTenIdleYearsOneStampAYearRenewsAllBeforeTheyEnd() throws Exception {
+        for (int anchor = 0; anchor < 5; anchor++) {
+            settle(schedule, task());
+            ledger.work(DAY);
+        }
+        Instant end = firstEnd;
+        for (int year = 1; year <= 10; year++) {
+            ledger.bench.advanceTo(end.minus(MARGIN).minusSeconds(1));
+            end = end.plus(YEAR);
+            certificateEnd = Optional.of(end);
+            settle(task());
+            assertThat(renewals()).hasSize(year - 1);
+
+            ledger.bench.advance(DAY);
+            settle(task());
+            settle(task());
+            assertThat(renewals()).hasSize(year);
+        }
+
+        assertThat(renewals()).allSatisfy(renewal -> {
+            assertThat(renewal.renews()).isEqualTo(renewal.number());
+            assertThat(renewal.stamp().evidence())
+                    .isEqualTo(ledger.query(new Anchors.PathOf(0, renewal.renews())).root().toBytes());
+        });
+    }
+
+    @Test
+    void aStampUnderTheCertificateThatEndsIsNoRenewalAndHealthSaysSo() throws Exception {
+        WitnessTask task = task();
+        settle(schedule, task);
+        ledger.bench.advanceTo(firstEnd.minus(MARGIN));
+        for (int hour = 0; hour < 48; hour++) {
+            settle(task);
+            ledger.bench.advance(Duration.ofHours(1));
+        }
+
+        assertThat(renewals()).isEmpty();
+        assertThat(requests).as("one anchor, and one try a day").isEqualTo(3);
+        assertThat(task.warnings(ledger.now())).singleElement().asString().contains("has not renewed", firstEnd.toString());
+
+        certificateEnd = Optional.of(firstEnd.plus(YEAR));
+        settle(task);
+
+        assertThat(renewals()).hasSize(1);
+        assertThat(task.warnings(ledger.now())).isEmpty();
+        assertThat(task.figures(ledger.now()).deadline()).isEqualTo(certificateEnd);
+    }
+
+    @Test
+    void anotherAuthorityRenewsTheStampsOfOneThatIsGoneAndAChainDoesNot() throws Exception {
+        settle(schedule, task());
+        ledger.bench.advanceTo(firstEnd.minus(DAY));
+
+        certificateEnd = Optional.empty();
+        settle(task("ethereum", "chain"));
+        assertThat(renewals()).isEmpty();
+
+        certificateEnd = Optional.of(firstEnd.plus(YEAR));
+        settle(task("rfc3161", "successor"));
+        assertThat(renewals()).map(renewal -> renewal.stamp().witness()).containsExactly("successor");
+    }
+
+    @Test
+    void aFalseRenewalOfAnotherAnchorerPutsNothingOff() throws Exception {
+        settle(schedule, task());
+        lie(firstEnd.plus(YEAR).plus(YEAR));
+        ledger.bench.advanceTo(firstEnd.minus(DAY));
+        certificateEnd = Optional.of(firstEnd.plus(YEAR));
+
+        settle(task());
+
+        assertThat(renewals()).last().extracting(Entry::by).isEqualTo(ledger.account);
+    }
+
+    @Test
+    void falseEndsOfAnotherAnchorerCostOneStampADay() throws Exception {
+        WitnessTask task = task();
+        settle(schedule, task);
+
+        for (int hour = 0; hour < 20; hour++) {
+            lie(Instant.EPOCH);
+            settle(task);
+            ledger.bench.advance(Duration.ofHours(1));
+        }
+
+        assertThat(requests).isEqualTo(2);
+    }
+
+    private void lie(Instant expires) throws Exception {
+        AccountId liar = ledger.bench.grant(ledger.bench.account("liar"), Anchors.ANCHORER, "");
+        Anchors.Stamp stamp = new Anchors.Stamp("rfc3161", "authority", Instant.EPOCH, Optional.of(expires), Bytes.utf8("false"));
+        ledger.bench.call(liar, new Anchors.Renew(ledger.entries().size(), stamp));
+    }
+}

@@ -1,0 +1,275 @@
+package org.tallystick.anchor.internal.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.anchor.internal.service.AnchorBench.INTERVAL;
+import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.Witness.Progress;
+import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.api.Metrics;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** A witness's task with its file and its retries; a restart is a new task on the same directory. */
+class WitnessTaskTest {
+    private static final Bytes SIGNED = Bytes.utf8("signed transaction");
+
+    @TempDir
+    private Path directory;
+
+    private final AnchorBench ledger = new AnchorBench();
+    private final AnchorSchedule schedule = ledger.schedule();
+    private final List<Bytes> statesGiven = new ArrayList<>();
+    private BiFunction<Hash, Bytes, Progress> script = (digest, state) -> fixedAt(ledger.now());
+
+    private record Scripted(String kind, String name, BiFunction<Hash, Bytes, Progress> steps) implements Witness {
+        @Override
+        public Progress advance(Hash digest, Bytes state) {
+            return steps.apply(digest, state);
+        }
+    }
+
+    @BeforeEach
+    void publishAnAnchor() throws InterruptedException {
+        settle(schedule);
+    }
+
+    private static Progress fixedAt(Instant time) {
+        return new Progress.Fixed(time, Optional.empty(), Bytes.utf8("evidence"));
+    }
+
+    private Witness scripted(String kind) {
+        return new Scripted(kind, "chain", (digest, state) -> {
+            statesGiven.add(state);
+            return script.apply(digest, state);
+        });
+    }
+
+    private WitnessTask task(Witness witness) {
+        return new WitnessTask(ledger, witness, directory, Duration.ofDays(30));
+    }
+
+    private WitnessTask task() {
+        return task(scripted("made-up"));
+    }
+
+    private String warnings(WitnessTask task) {
+        return String.join("\n", task.warnings(ledger.now()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"HONEST", "SLOW"})
+    void anAuthorityThatFailsOrLiesShowsInHealthAndLosesNoAnchorOverARestart(Behaviour fault) throws Exception {
+        MadeUpAuthority authority = new MadeUpAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
+        Anchors.Anchor anchor = ledger.last();
+        WitnessTask task = task(authority.witness());
+        authority.behave(fault);
+        ledger.work(Duration.ofDays(2));
+        settle(task, schedule);
+
+        assertThat(ledger.entries()).isEmpty();
+        assertThat(warnings(task)).contains("witness Stamps fails", "kept and tried again");
+
+        authority.behave(Behaviour.HONEST);
+        WitnessTask restarted = task(authority.witness());
+        settle(restarted, schedule);
+
+        assertThat(ledger.entries()).map(Anchors.Entry::anchor)
+                .containsExactly(Optional.of(anchor.size()), Optional.of(ledger.last().size()));
+        Anchors.Stamp stamp = ledger.entries().get(0).stamp();
+        assertThat(authority.trust().check(stamp.kind(), stamp.evidence(), Sha256.hash(anchor.note())))
+                .isInstanceOf(WitnessTrust.Confirmed.class);
+        assertThat(warnings(restarted)).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aStateSurvivesARestartAndAFailure() throws Exception {
+        script = (digest, state) -> state.size() == 0
+                ? new Progress.Pending(SIGNED, Duration.ZERO)
+                : new Progress.Failed("the answer was lost");
+        settle(task());
+        script = (digest, state) -> fixedAt(ledger.now());
+        settle(task());
+
+        assertThat(statesGiven).containsExactly(Bytes.EMPTY, SIGNED, SIGNED);
+        assertThat(ledger.entries()).hasSize(1);
+    }
+
+    @Test
+    void aStateThatCannotBeStoredIsNeverGivenBack() throws Exception {
+        WitnessTask task = task();
+        task.attempt();
+        Files.createDirectories(directory.resolve("chain.draft/in the way"));
+        script = (digest, state) -> new Progress.Pending(SIGNED, Duration.ZERO);
+
+        settle(task);
+        ledger.bench.advance(AnchorTask.MAX_RETRY);
+        settle(task);
+
+        assertThat(statesGiven).containsExactly(Bytes.EMPTY, Bytes.EMPTY);
+        assertThat(warnings(task)).contains("chain.attempt cannot be written");
+    }
+
+    @Test
+    void aWitnessGetsItsPauseAndIsNamedWhenItIsSlow() throws Exception {
+        script = (digest, state) -> new Progress.Pending(SIGNED, Duration.ofMinutes(1));
+        WitnessTask task = task();
+        settle(task);
+        settle(task);
+        assertThat(statesGiven).hasSize(1);
+        assertThat(warnings(task)).isEmpty();
+
+        ledger.bench.advance(WitnessTask.PATIENCE.plusMinutes(1));
+        settle(task);
+
+        assertThat(statesGiven).hasSize(2);
+        assertThat(warnings(task)).contains("chain is slow", "31 minutes");
+    }
+
+    @Test
+    void retriesComeAfterPausesThatDoubleUpToABound() throws Exception {
+        script = (digest, state) -> {
+            throw new IllegalStateException("line\n\u001b[31m" + "x".repeat(10_000));
+        };
+        WitnessTask task = task();
+        List<Integer> seconds = new ArrayList<>();
+        for (int second = 0; second < 1_200; second++) {
+            settle(task);
+            if (statesGiven.size() > seconds.size()) {
+                seconds.add(second);
+            }
+            ledger.bench.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(seconds).containsExactly(0, 1, 3, 7, 15, 31, 63, 127, 255, 511, 811, 1111);
+        assertThat(warnings(task)).doesNotContain("\n", "\u001b").hasSizeLessThan(600);
+        task.hurry();
+        settle(task);
+        assertThat(statesGiven).hasSize(13);
+    }
+
+    @Test
+    void aStampOfAnImpossibleTimeIsRefusedAndAskedForAgainFromTheStart() throws Exception {
+        Instant now = ledger.now();
+        Duration off = WitnessTask.CLOCK_TOLERANCE.plusMinutes(1);
+        Progress expired = new Progress.Fixed(now, Optional.of(now.minusSeconds(1)), SIGNED);
+
+        for (Progress lie : List.of(fixedAt(now.minus(off)), fixedAt(now.plus(off)), fixedAt(Instant.MAX), expired)) {
+            script = (digest, state) -> state.size() == 0 ? new Progress.Pending(SIGNED, Duration.ZERO) : lie;
+            statesGiven.clear();
+            WitnessTask task = task();
+            settle(task);
+
+            assertThat(warnings(task)).contains("cannot be right");
+            assertThat(statesGiven).containsExactly(Bytes.EMPTY, SIGNED);
+        }
+        assertThat(ledger.entries()).isEmpty();
+    }
+
+    @Test
+    void aStampWaitsOnTheDiskWhileTheLedgerStands() throws Exception {
+        WitnessTask task = task();
+        task.attempt();
+        ledger.isRunning = false;
+        settle(task);
+        assertThat(ledger.entries()).isEmpty();
+
+        ledger.isRunning = true;
+        settle(task());
+
+        assertThat(ledger.entries()).hasSize(1);
+        assertThat(statesGiven).hasSize(1);
+    }
+
+    @Test
+    void aReceiptWhoseAnswerWasLostIsNotSentAgain() throws Exception {
+        ledger.losesAnswers = true;
+        settle(task());
+        settle(task());
+
+        assertThat(ledger.calls).filteredOn(Anchors.AddReceipt.class::isInstance).hasSize(1);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aWitnessThatIsAwayHoldsUpNoOtherAndThenTakesTheLastAnchor() throws Exception {
+        long first = ledger.last().size();
+        WitnessTask away = task();
+        WitnessTask other = task(new Scripted("made-up", "other", (digest, state) -> fixedAt(ledger.now())));
+        script = (digest, state) -> new Progress.Failed("away");
+        for (int hour = 0; hour < 4; hour++) {
+            settle(away, other, schedule);
+            ledger.work(INTERVAL);
+        }
+        assertThat(ledger.entries()).hasSize(4);
+
+        script = (digest, state) -> fixedAt(ledger.now());
+        settle(away);
+
+        assertThat(ledger.entries().subList(4, 6)).map(Anchors.Entry::anchor)
+                .containsExactly(Optional.of(first), Optional.of(ledger.last().size()));
+        assertThat(WitnessFigures.series(List.of(away.figures(ledger.now()), other.figures(ledger.now()))))
+                .filteredOn(series -> series.type() == Metrics.MetricType.COUNTER)
+                .map(series -> series.family() + " " + series.labels().get("witness") + " " + series.value())
+                .containsExactly(
+                        "tallystick_anchor_stamps_total chain 2.0",
+                        "tallystick_anchor_stamps_total other 4.0",
+                        "tallystick_anchor_failures_total chain 4.0",
+                        "tallystick_anchor_failures_total other 0.0");
+    }
+
+    @Test
+    void aStampOfAnotherHistoryIsKeptAsEvidenceAndStopsNothing() throws Exception {
+        Anchors.Anchor present = ledger.last();
+        Anchors.Anchor lost = new Anchors.Anchor(present.size(), Hash.ZERO, present.at(), present.by(), SIGNED, 0);
+        StampAttempt attempt = StampAttempt.ofAnchor("made-up", lost).withResult((Progress.Fixed) fixedAt(present.at()));
+        new AttemptFile(directory, "chain").write(attempt);
+
+        assertQuarantines(task());
+    }
+
+    @Test
+    void aStateIsNotGivenToAWitnessOfAnotherKind() throws Exception {
+        new AttemptFile(directory, "chain").write(StampAttempt.ofAnchor("other", ledger.last()).withState(SIGNED));
+
+        assertQuarantines(task());
+    }
+
+    @Test
+    void aDamagedFileStopsNothing() throws Exception {
+        Files.writeString(directory.resolve("chain.attempt"), "tallystick/stamp");
+
+        assertQuarantines(task());
+    }
+
+    private void assertQuarantines(WitnessTask task) throws IOException, InterruptedException {
+        settle(task);
+
+        assertThat(statesGiven).containsExactly(Bytes.EMPTY);
+        assertThat(ledger.entries()).hasSize(1);
+        assertThat(warnings(task)).contains("chain.quarantined");
+        Files.delete(directory.resolve("chain.quarantined"));
+        settle(task);
+        assertThat(warnings(task)).isEmpty();
+    }
+}

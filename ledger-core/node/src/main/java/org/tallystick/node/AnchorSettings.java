@@ -1,0 +1,149 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.tallystick.anchor.AnchorService;
+import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.anchor.Witnesses;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerService;
+import org.tallystick.contract.Contract;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Signer;
+
+/** Makes the anchor service from the settings {@code anchor.*}. A node anchors if they name a witness. */
+record AnchorSettings(NodeSettings settings) {
+    private static final String DIRECTORY = "anchors";
+    private static final String ML_DSA_KEY = "ml-dsa";
+
+    /** The time of a node, for witnesses, which are made before it. */
+    private static final class WitnessClock implements LedgerService, InstantSource {
+        private volatile Ledger ledger;
+
+        @Override
+        public void start(Ledger started) {
+            ledger = started;
+        }
+
+        @Override
+        public Instant instant() {
+            return ledger.now();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** Adds the contract that anchoring needs, unless the list has it. */
+    void addContractTo(List<Contract<?>> contracts) {
+        if (hasWitness() && contracts.stream().noneMatch(Anchors.class::isInstance)) {
+            contracts.add(new Anchors());
+        }
+    }
+
+    /** Adds the service, if the node anchors. Makes its key files if they are missing. */
+    void addServiceTo(LedgerBuilder node) {
+        if (!hasWitness()) {
+            return;
+        }
+        WitnessClock clock = new WitnessClock();
+        AnchorService.Builder service =
+                AnchorService.builder(key(Setting.ANCHOR_KEY, NodeSettings.ACCOUNT_KEY), settings.file(DIRECTORY));
+        settings.read(Setting.ANCHOR_MINUTES, text -> service.every(Duration.ofMinutes(Integer.parseInt(text))));
+        settings.read(Setting.ANCHOR_RENEW_DAYS, text -> service.renewBefore(Duration.ofDays(Integer.parseInt(text))));
+        if (isSet(Setting.ANCHOR_AUTHORITIES)) {
+            addAuthorities(service, clock);
+        }
+        if (isSet(Setting.ANCHOR_ETHEREUM)) {
+            addEthereum(service, clock);
+        }
+        if (isSet(Setting.ANCHOR_ML_DSA_KEY)) {
+            service.mlDsa(mlDsaSeed());
+        }
+        node.service(clock).service(service.build());
+    }
+
+    private boolean hasWitness() {
+        return isSet(Setting.ANCHOR_AUTHORITIES) || isSet(Setting.ANCHOR_ETHEREUM);
+    }
+
+    private boolean isSet(Setting setting) {
+        return !settings.text(setting).replace(",", "").isBlank();
+    }
+
+    private void addAuthorities(AnchorService.Builder service, InstantSource clock) {
+        WitnessTrust trust = settings.read(Setting.ANCHOR_ROOTS, name -> {
+            try {
+                return WitnessTrust.NONE.withAuthorities(Files.readString(settings.file(name)));
+            } catch (IOException e) {
+                throw new IllegalArgumentException(settings.file(name) + " cannot be read as a PEM file");
+            }
+        });
+        settings.each(Setting.ANCHOR_AUTHORITIES, text -> {
+            URI address = address(text);
+            return service.witness(Witnesses.timeStampAuthority(nameOf(address), address, trust, clock));
+        });
+    }
+
+    private void addEthereum(AnchorService.Builder service, InstantSource clock) {
+        List<URI> nodes = settings.each(Setting.ANCHOR_ETHEREUM, AnchorSettings::address);
+        long chain = settings.read(Setting.ANCHOR_ETHEREUM_CHAIN, AnchorSettings::positive);
+        long maxCost = settings.read(Setting.ANCHOR_ETHEREUM_MAX_GWEI, AnchorSettings::positive);
+        settings.read(Setting.ANCHOR_ETHEREUM, text -> {
+            try {
+                return service.witness(Witnesses.ethereum(
+                        "ethereum-" + chain, nodes, chain, settings.path(Setting.ANCHOR_ETHEREUM_KEY), maxCost, clock));
+            } catch (IOException e) {
+                throw settings.wrong(
+                        Setting.ANCHOR_ETHEREUM_KEY,
+                        settings.path(Setting.ANCHOR_ETHEREUM_KEY) + " must hold a key as 64 hexadecimal digits");
+            }
+        });
+    }
+
+    /** A key file holds 32 secret bytes under the passphrase. Those of this file are used for nothing but ML-DSA. */
+    private byte[] mlDsaSeed() {
+        if (key(Setting.ANCHOR_ML_DSA_KEY, ML_DSA_KEY) instanceof PrivateKey inFile) {
+            return inFile.seed(SecretAccess.granted());
+        }
+        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a file; no device is supported for ML-DSA");
+    }
+
+    private Signer key(Setting setting, String name) {
+        return settings.read(setting, place -> settings.keys().openOrCreate(setting.key(), place, name));
+    }
+
+    /** The host, which has no secret in it, as the rest of an address may. It stands on the ledger. */
+    private static String nameOf(URI address) {
+        String name = address.getHost().replaceAll("[^A-Za-z0-9.-]", "_") + (address.getPort() < 0 ? "" : "_" + address.getPort());
+        return name.substring(Math.max(0, name.length() - Anchors.MAX_NAME));
+    }
+
+    private static URI address(String text) {
+        try {
+            URI address = new URI(text);
+            if (address.getHost() == null) {
+                throw new URISyntaxException(text, "no host");
+            }
+            return address;
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("expected addresses such as https://HOST/PATH"); // one may have a password
+        }
+    }
+
+    private static long positive(String text) {
+        if (!text.matches("[1-9][0-9]{0,17}")) {
+            throw new IllegalArgumentException("expected a number above 0");
+        }
+        return Long.parseLong(text);
+    }
+}

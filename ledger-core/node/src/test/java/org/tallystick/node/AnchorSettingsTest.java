@@ -1,0 +1,92 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Contract;
+import org.tallystick.contracts.anchors.Anchors;
+
+class AnchorSettingsTest {
+    @TempDir
+    private static Path directory;
+
+    @BeforeAll
+    static void writeTheFiles() throws IOException {
+        try (MadeUpAuthority authority =
+                new MadeUpAuthority("Stamps", "seed", InstantSource.fixed(Instant.EPOCH), Duration.ofDays(1))) {
+            Files.writeString(directory.resolve("authorities.pem"), authority.rootPem());
+        }
+        Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32));
+        Files.writeString(directory.resolve("letter.txt"), "dear");
+    }
+
+    private static AnchorSettings settings(Map<Setting, String> changes) {
+        Map<Setting, String> given = new EnumMap<>(Map.of(
+                Setting.DIRECTORY, directory.toString(),
+                Setting.ANCHOR_AUTHORITIES, "https://user:secret@one.example/tsr, http://[::1]:318",
+                Setting.ANCHOR_ETHEREUM, "https://chain.example/secret",
+                Setting.ANCHOR_ETHEREUM_CHAIN, "1"));
+        given.putAll(changes);
+        return new AnchorSettings(new NodeSettings("", given));
+    }
+
+    @Test
+    void aNodeHasTheContractOnceIfItNamesAWitness() {
+        List<Contract<?>> contracts = new ArrayList<>();
+
+        settings(Map.of(Setting.ANCHOR_AUTHORITIES, "", Setting.ANCHOR_ETHEREUM, " ")).addContractTo(contracts);
+        assertThat(contracts).isEmpty();
+
+        settings(Map.of()).addContractTo(contracts);
+        settings(Map.of()).addContractTo(contracts);
+        assertThat(contracts).singleElement().isInstanceOf(Anchors.class);
+    }
+
+    @Test
+    void missingKeysAreMade() {
+        settings(Map.of(Setting.ANCHOR_ML_DSA_KEY, "ml-dsa.p12")).addServiceTo(Ledger.builder());
+
+        assertThat(directory.resolve("anchor.p12")).exists();
+        assertThat(directory.resolve("ml-dsa.p12")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ANCHOR_AUTHORITIES | https://user:secret@one example | https://HOST/PATH",
+                "ANCHOR_AUTHORITIES | ftp://user:secret@one.example | http",
+                "ANCHOR_AUTHORITIES | https://one.example/secret,https://one.example/b | two witnesses",
+                "ANCHOR_ROOTS | absent.pem | cannot be read",
+                "ANCHOR_ROOTS | letter.txt | certificate",
+                "ANCHOR_ETHEREUM | secret | https://HOST/PATH",
+                "ANCHOR_ETHEREUM_CHAIN | '' | above 0",
+                "ANCHOR_ETHEREUM_KEY | letter.txt | 64 hexadecimal digits",
+                "ANCHOR_ETHEREUM_MAX_GWEI | -1 | above 0",
+                "ANCHOR_MINUTES | 0 | a year apart",
+                "ANCHOR_RENEW_DAYS | soon | not a number"
+            })
+    void aWrongValueIsNamedWithoutItsSecrets(Setting setting, String value, String reason) {
+        assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(Ledger.builder()))
+                .isInstanceOf(SettingException.class)
+                .hasMessageContainingAll("change " + setting.key() + ":", reason)
+                .hasMessageNotContaining("secret");
+    }
+}
