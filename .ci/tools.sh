@@ -4,10 +4,13 @@ for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$PATH:$root/target/tools/usr/bin"
 
 # Installs the missing ones of some programs, all with one call of apt-get: tools COMMAND:DEBIAN_PACKAGE...
+# A library is named by its directory, in place of a command.
 tools() {
     packages='' unpacked=''
     for pair in "$@"; do
         if command -v "${pair%:*}" >/dev/null 2>&1 || [ -x "/usr/sbin/${pair%:*}" ]; then
+            continue
+        elif [ "${pair#/}" != "$pair" ] && [ -d "${pair%:*}" ]; then
             continue
         elif [ "${pair#*:}" = prometheus ]; then # only its program is wanted, not its service
             unpacked=prometheus
@@ -83,7 +86,8 @@ acceptance_tools() {
         chromium-headless-shell:chromium-headless-shell \
         esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd \
-        zbarimg:zbar-tools pdftoppm:poppler-utils
+        zbarimg:zbar-tools pdftoppm:poppler-utils \
+        go:golang-go /usr/share/gocode/src/golang.org/x/mod:golang-golang-x-mod-dev
     java_25
     vault_program
     anvil_program

@@ -75,8 +75,12 @@ class AnchorServiceTest {
         MadeUpAuthority authority = new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
         authority.behave(MadeUpAuthority.Behaviour.AWAY);
         Hanging hanging = new Hanging("hanging");
-        AnchorService service = builder().witness(hanging).witness(authority.witness())
-                .every(Duration.ofSeconds(1)).poll(Duration.ofMillis(20)).build();
+        AnchorService service = builder()
+                .witness(hanging)
+                .witness(authority.witness())
+                .every(Duration.ofSeconds(1))
+                .poll(Duration.ofMillis(20))
+                .build();
 
         try (Ledger ledger = AnchoredNode.open(service)) {
             hanging.thread.join();
@@ -91,8 +95,15 @@ class AnchorServiceTest {
                     .orElseThrow();
 
             assertThat(anchor.root())
-                    .isEqualTo(ledger.chain().block(anchor.size()).join().orElseThrow().block().header().historyRoot());
-            assertThat(SignedNote.parse(anchor.note()).verify(service.verifierKeys(ledger.chainId()))).hasSize(1);
+                    .isEqualTo(ledger.chain()
+                            .block(anchor.size())
+                            .join()
+                            .orElseThrow()
+                            .block()
+                            .header()
+                            .historyRoot());
+            assertThat(SignedNote.parse(anchor.note()).verify(service.verifierKeys(ledger.chainId())))
+                    .hasSize(1);
             await().atMost(PATIENCE).until(() -> service.warnings().isEmpty());
         }
 
@@ -121,7 +132,8 @@ class AnchorServiceTest {
         assertThatIllegalArgumentException().isThrownBy(() -> full.witness(new Hanging("more")));
         assertThatIllegalArgumentException().isThrownBy(() -> builder().build());
         assertThatIllegalArgumentException().isThrownBy(() -> builder().witness(new Hanging("../up")));
-        assertThatIllegalArgumentException().isThrownBy(() -> builder().witness(new Hanging("one")).witness(new Hanging("ONE")));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> builder().witness(new Hanging("one")).witness(new Hanging("ONE")));
         assertThatIllegalArgumentException().isThrownBy(() -> builder().every(Duration.ZERO));
         assertThatIllegalArgumentException().isThrownBy(() -> builder().renewBefore(Duration.ofHours(1)));
         assertThatIllegalArgumentException().isThrownBy(() -> builder().poll(Duration.ZERO));

@@ -58,7 +58,9 @@ final class AnchoredNode {
     static long decide(Ledger ledger, Call<?> call) {
         EncodedCall encoded = EncodedCall.of(ledger.state().codec(call.getClass()), call);
         Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plusSeconds(3600), List.of(encoded));
-        var result = ledger.account(GOVERNOR).call(new GovernanceContract.Propose(proposal)).join();
+        var result = ledger.account(GOVERNOR)
+                .call(new GovernanceContract.Propose(proposal))
+                .join();
         result.resultOrThrow();
         return result.receiptOrThrow().height();
     }

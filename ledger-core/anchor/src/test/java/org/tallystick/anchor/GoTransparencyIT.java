@@ -57,7 +57,9 @@ class GoTransparencyIT {
         ProcessBuilder command = new ProcessBuilder("go", "run", "src/test/go/transparency.go");
         command.environment().put("GO111MODULE", "off");
         command.environment().put("GOPATH", "/usr/share/gocode");
-        command.environment().putIfAbsent("GOCACHE", Path.of("target/go-cache").toAbsolutePath().toString());
+        command.environment()
+                .putIfAbsent(
+                        "GOCACHE", Path.of("target/go-cache").toAbsolutePath().toString());
         go = command.redirectErrorStream(true).start();
         questions = go.outputWriter(UTF_8);
         answers = go.inputReader(UTF_8);
@@ -130,15 +132,19 @@ class GoTransparencyIT {
     @Test
     void goRefusesASpoiledCheckpointAndAnotherKey() throws Exception {
         String otherText = new HistoryHead(ledger.chainId(), newer.size() + 1, newer.root()).text();
-        SignedNote spoiled = new SignedNote(otherText, SignedNote.parse(newer.note()).signatures());
+        SignedNote spoiled =
+                new SignedNote(otherText, SignedNote.parse(newer.note()).signatures());
 
         assertThat(ask("open", key, spoiled.toBytes())).isEqualTo("refused");
-        assertThat(ask("open", VerifierKey.of(key.name(), AnchoredNode.key(8).publicKey()), newer.note())).isEqualTo("refused");
+        assertThat(ask("open", VerifierKey.of(key.name(), AnchoredNode.key(8).publicKey()), newer.note()))
+                .isEqualTo("refused");
     }
 
     @Test
     void goAcceptsThatOneAnchorExtendsTheOtherButNotOfARewrittenHistory() throws IOException {
-        List<Hash> leaves = blockHashes(newer.size()).stream().map(hash -> MerkleTree.leafHash(hash.toBytes())).toList();
+        List<Hash> leaves = blockHashes(newer.size()).stream()
+                .map(hash -> MerkleTree.leafHash(hash.toBytes()))
+                .toList();
         List<Hash> path = pathOver(leaves);
         assertThat(ask("extends", key, older.note(), newer.note(), path)).isEqualTo("accepted");
 
@@ -178,12 +184,15 @@ class GoTransparencyIT {
 
     @Test
     void weAcceptGosProofBetweenTheAnchorsAndRefuseASpoiledOne() throws IOException {
-        List<Hash> path = Stream.of(ask("prove", older.size(), blockHashes(newer.size())).split(" "))
+        List<Hash> path = Stream.of(
+                        ask("prove", older.size(), blockHashes(newer.size())).split(" "))
                 .map(hash -> Hash.of(decode(hash), 0))
                 .collect(Collectors.toCollection(ArrayList::new));
 
-        assertThat(MerkleProofs.verifyConsistency(older.size(), older.root(), newer.size(), newer.root(), path)).isTrue();
+        assertThat(MerkleProofs.verifyConsistency(older.size(), older.root(), newer.size(), newer.root(), path))
+                .isTrue();
         path.set(0, Hash.ZERO);
-        assertThat(MerkleProofs.verifyConsistency(older.size(), older.root(), newer.size(), newer.root(), path)).isFalse();
+        assertThat(MerkleProofs.verifyConsistency(older.size(), older.root(), newer.size(), newer.root(), path))
+                .isFalse();
     }
 }

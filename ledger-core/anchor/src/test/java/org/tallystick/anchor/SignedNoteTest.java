@@ -3,9 +3,6 @@ package org.tallystick.anchor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.SignedNote.Line;
@@ -13,29 +10,12 @@ import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
-import org.tallystick.testkit.PublishedVectors;
 
 class SignedNoteTest {
     private static final PrivateKey SIGNER = PrivateKey.fromSeed(new byte[32]);
     private static final VerifierKey KEY = VerifierKey.of("delft.example/log", SIGNER.publicKey());
     private static final SignedNote NOTE = SignedNote.sign("één\n\ntwee\n", KEY.name(), SIGNER);
     private static final Bytes JUNK = Bytes.wrap(new byte[64]);
-
-    private static Path vector(String name) throws Exception {
-        return PublishedVectors.files("checkpoint").stream().filter(file -> file.endsWith(name)).findFirst().orElseThrow();
-    }
-
-    @Test
-    @PublishedVectors.Required
-    void theExampleOfTheSpecificationIsAcceptedAndWrittenBackUnchanged() throws Exception {
-        Bytes file = Bytes.wrap(Files.readAllBytes(vector("note.txt")));
-        VerifierKey key = VerifierKey.parse(Files.readString(vector("note.vkey")).strip());
-
-        SignedNote note = SignedNote.parse(file);
-
-        assertThat(note.verify(List.of(KEY, key))).containsExactly(key);
-        assertThat(note.toBytes()).isEqualTo(file);
-    }
 
     @Test
     void theTextEndsAtTheLastEmptyLine() throws MalformedException {
@@ -66,7 +46,8 @@ class SignedNoteTest {
     @Test
     void aWrongSignatureOfAKnownKeySpoilsTheNoteEvenBesideARightOne() {
         for (Bytes wrong : List.of(JUNK, JUNK.slice(0, 63))) {
-            assertThatThrownBy(() -> NOTE.with(new Line(KEY.name(), KEY.id(), wrong)).verify(List.of(KEY)))
+            assertThatThrownBy(() ->
+                            NOTE.with(new Line(KEY.name(), KEY.id(), wrong)).verify(List.of(KEY)))
                     .hasMessageContaining("is wrong");
         }
     }
@@ -94,7 +75,7 @@ class SignedNoteTest {
                 "text\n\n— key AAAAAAB=\n",
                 "text\n\n— key AAAAAA==\n",
                 "text\n\n— key AAAAAAA= \n",
-                "text\n\n" + String.join("", Collections.nCopies(SignedNote.MAX_SIGNATURES + 1, line)),
+                "text\n\n" + line.repeat(SignedNote.MAX_SIGNATURES + 1),
                 "x".repeat(SignedNote.MAX_BYTES) + "\n\n" + line)) {
             assertThatThrownBy(() -> SignedNote.parse(Bytes.utf8(text))).isInstanceOf(MalformedException.class);
         }
@@ -105,7 +86,8 @@ class SignedNoteTest {
         String text = KEY.toString();
         assertThat(VerifierKey.parse(text)).isEqualTo(KEY);
 
-        for (String wrong : List.of("", "name+00000000", "name+00000000+", "name+00000000+Ag==", "x" + text, text + "\n", text + "AAAA")) {
+        for (String wrong : List.of(
+                "", "name+00000000", "name+00000000+", "name+00000000+Ag==", "x" + text, text + "\n", text + "AAAA")) {
             assertThatThrownBy(() -> VerifierKey.parse(wrong)).isInstanceOf(MalformedException.class);
         }
     }

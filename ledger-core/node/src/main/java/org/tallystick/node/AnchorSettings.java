@@ -124,7 +124,8 @@ record AnchorSettings(NodeSettings settings) {
 
     /** The host, which has no secret in it, as the rest of an address may. It stands on the ledger. */
     private static String nameOf(URI address) {
-        String name = address.getHost().replaceAll("[^A-Za-z0-9.-]", "_") + (address.getPort() < 0 ? "" : "_" + address.getPort());
+        String name = address.getHost().replaceAll("[^A-Za-z0-9.-]", "_")
+                + (address.getPort() < 0 ? "" : "_" + address.getPort());
         return name.substring(Math.max(0, name.length() - Anchors.MAX_NAME));
     }
 
@@ -136,7 +137,8 @@ record AnchorSettings(NodeSettings settings) {
             }
             return address;
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("expected addresses such as https://HOST/PATH"); // one may have a password
+            throw new IllegalArgumentException(
+                    "expected addresses such as https://HOST/PATH"); // one may have a password
         }
     }
 

@@ -51,7 +51,8 @@ class AnchorSettingsTest {
     void aNodeHasTheContractOnceIfItNamesAWitness() {
         List<Contract<?>> contracts = new ArrayList<>();
 
-        settings(Map.of(Setting.ANCHOR_AUTHORITIES, "", Setting.ANCHOR_ETHEREUM, " ")).addContractTo(contracts);
+        settings(Map.of(Setting.ANCHOR_AUTHORITIES, "", Setting.ANCHOR_ETHEREUM, " "))
+                .addContractTo(contracts);
         assertThat(contracts).isEmpty();
 
         settings(Map.of()).addContractTo(contracts);

@@ -198,7 +198,7 @@ class StarterTest {
                         setting.key()
                                         .matches(
                                                 "peers|recoveries|accepted-code|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)"
- + "|anchor\\.(authorities|ethereum)")
+                                                        + "|anchor\\.(authorities|ethereum)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (setting.preset().matches("true|false")

@@ -50,7 +50,9 @@ class AnchorRulesTest {
 
     private void assertReverts(AccountId sender, Call<?> call, Class<?> reason) {
         assertThatThrownBy(() -> bench.call(sender, call))
-                .isInstanceOfSatisfying(ContractRevert.class, revert -> assertThat(revert.reason()).containsInstanceOf(reason));
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.reason()).containsInstanceOf(reason));
     }
 
     @Test
@@ -61,10 +63,12 @@ class AnchorRulesTest {
 
         assertThat(size).isEqualTo(height);
         assertThat(bench.events()).containsExactly(new Anchors.Witnessed(size, 0, "one", Instant.EPOCH));
-        assertThat(bench.query(new Anchors.LastAnchorOf(delft)).orElseThrow().receipts()).isOne();
+        assertThat(bench.query(new Anchors.LastAnchorOf(delft)).orElseThrow().receipts())
+                .isOne();
         assertThat(bench.query(new Anchors.EntryOf(number)))
                 .contains(new Anchors.Entry(0, Optional.of(size), 0, stamp("one", "token"), delft));
-        assertThat(bench.query(new Anchors.Covering(size - 1, Optional.empty()))).containsExactly(number);
+        assertThat(bench.query(new Anchors.Covering(size - 1, Optional.empty())))
+                .containsExactly(number);
         assertThat(bench.query(new Anchors.Covering(size, Optional.empty()))).isEmpty();
     }
 
@@ -160,7 +164,8 @@ class AnchorRulesTest {
     void theLargestNoteAndStampFit() throws ContractRevert {
         long size = bench.call(delft, new Cut());
         String beginning = text(size) + "\n— ";
-        String note = beginning + "A".repeat(Anchors.MAX_NOTE - Bytes.utf8(beginning).size() - 1) + "\n";
+        String note =
+                beginning + "A".repeat(Anchors.MAX_NOTE - Bytes.utf8(beginning).size() - 1) + "\n";
 
         bench.call(delft, new Publish(size, Bytes.utf8(note)));
         bench.call(delft, new AddReceipt(size, stamp("w".repeat(Anchors.MAX_NAME), "e".repeat(Anchors.MAX_EVIDENCE))));
@@ -191,7 +196,9 @@ class AnchorRulesTest {
         assertReverts(delft, new Renew(1, stamp("one", "again")), Anchors.AlreadyStamped.class);
         assertThat(bench.query(new Anchors.RenewalsAfter(0))).containsExactly(number);
         assertThat(bench.query(new Anchors.RenewalsAfter(number))).isEmpty();
-        assertThat(bench.query(new Anchors.StandingOf(new Anchors.Engagement(gouda, "one"))).renewed()).isZero();
+        assertThat(bench.query(new Anchors.StandingOf(new Anchors.Engagement(gouda, "one")))
+                        .renewed())
+                .isZero();
     }
 
     @Test
@@ -210,7 +217,8 @@ class AnchorRulesTest {
                         .isEqualTo(new Anchors.LogPath(MerkleTree.root(first), MerkleProofs.inclusion(first, number)));
             }
         }
-        for (Anchors.PathOf outside : List.of(new Anchors.PathOf(-1, 1), new Anchors.PathOf(3, 3), new Anchors.PathOf(0, 20))) {
+        for (Anchors.PathOf outside :
+                List.of(new Anchors.PathOf(-1, 1), new Anchors.PathOf(3, 3), new Anchors.PathOf(0, 20))) {
             assertThatThrownBy(() -> bench.query(outside)).hasMessageContaining("OutsideLog");
         }
     }

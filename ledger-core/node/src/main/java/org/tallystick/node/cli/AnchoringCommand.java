@@ -50,15 +50,18 @@ final class AnchoringCommand implements Remote {
                 ? ledger.query(new Anchors.LastAnchorOf(service.account())).join()
                 : Optional.empty();
         List<Entry> receipts = last.map(anchor -> receiptsOf(anchor, ledger)).orElse(List.of());
-        List<String> keys = service.verifierKeys(ledger.chainId()).stream().map(Object::toString).toList();
+        List<String> keys = service.verifierKeys(ledger.chainId()).stream()
+                .map(Object::toString)
+                .toList();
         List<String> warnings = service.warnings();
 
         StringJoiner text = new StringJoiner("\n").add("Account: " + service.account());
         keys.forEach(key -> text.add("Verifier key: " + key));
         text.add(last.map(anchor -> "Last anchor: the first " + anchor.size() + " blocks, begun at " + anchor.at())
                 .orElse("There is no anchor yet."));
-        receipts.forEach(receipt -> text.add(
-                "  witnessed by " + SafeText.line(receipt.stamp().witness()) + " at " + receipt.stamp().time()));
+        receipts.forEach(receipt ->
+                text.add("  witnessed by " + SafeText.line(receipt.stamp().witness()) + " at "
+                        + receipt.stamp().time()));
         warnings.forEach(text::add);
         if (export != null) {
             text.add("Written: " + String.join(", ", export(last, receipts)));
@@ -71,7 +74,11 @@ final class AnchoringCommand implements Remote {
                         "receipts",
                         receipts.stream()
                                 .map(Entry::stamp)
-                                .map(stamp -> object("witness", stamp.witness(), "time", stamp.time().toString()))
+                                .map(stamp -> object(
+                                        "witness",
+                                        stamp.witness(),
+                                        "time",
+                                        stamp.time().toString()))
                                 .toList())
                 .with("warnings", warnings);
     }
@@ -86,7 +93,8 @@ final class AnchoringCommand implements Remote {
         Ledger ledger = node.ledger();
         AnchorService service = serviceOf(node);
         List<Call<?>> calls = new ArrayList<>();
-        if (ledger.genesis().lists(MembersContract.ID) && organisationOf(service.account(), ledger).isEmpty()) {
+        if (ledger.genesis().lists(MembersContract.ID)
+                && organisationOf(service.account(), ledger).isEmpty()) {
             String organisation = organisationOf(node.settings().client(ledger).id(), ledger)
                     .orElseThrow(() -> Exit.REJECTED.because("this node's account is of no organisation; have the"
                             + " account " + service.account() + " admitted first"));

@@ -117,7 +117,9 @@ final class ProposeCommand implements Remote {
                 others.addAll(calls(node, words));
             }
             if (words.equals(List.of("anchoring"))) {
-                AnchoringCommand.missingCode(node).filter(missing -> !code.contains(missing)).ifPresent(code::add);
+                AnchoringCommand.missingCode(node)
+                        .filter(missing -> !code.contains(missing))
+                        .ifPresent(code::add);
             }
         }
         ReleasePlan plan = ReleasePlan.of(node, code);

@@ -40,14 +40,18 @@ class AnchoringCommandTest {
 
     @Test
     void oneProposalLetsANodeAnchorAndItsFilesAreThoseOfTheStandards() throws Exception {
-        try (MadeUpAuthority authority = new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
+        try (MadeUpAuthority authority =
+                        new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
                 NodeSettings settings = foundHybridNetwork(authority);
-                Ledger ledger = settings.addServices(settings.builder(List.of()), Optional.empty()).open()) {
+                Ledger ledger = settings.addServices(settings.builder(List.of()), Optional.empty())
+                        .open()) {
             node = new RunningNode(ledger, settings);
             ledger.ready().join();
             AnchorService service = ledger.service(AnchorService.class).orElseThrow();
             until(() -> assertThat(ledger.health().describe()).contains("makes no anchor", "propose anchoring"));
-            assertThat(type("anchors", Exit.ATTENTION)).contains("There is no anchor yet.");
+            assertThat(type("anchors", Exit.ATTENTION))
+                    .contains("There is no anchor yet.")
+                    .doesNotContain("the witness");
             assertThat(type("anchors --export out", Exit.NOT_READY)).contains("no receipt yet");
 
             type("propose anchoring", Exit.OK);
@@ -57,7 +61,13 @@ class AnchoringCommandTest {
             SignedNote note = SignedNote.parse(exported(".checkpoint"));
             HistoryHead head = HistoryHead.parse(note.text());
             assertThat(note.verify(service.verifierKeys(ledger.chainId()))).hasSize(2);
-            assertThat(ledger.chain().block(head.size()).join().orElseThrow().block().header().historyRoot())
+            assertThat(ledger.chain()
+                            .block(head.size())
+                            .join()
+                            .orElseThrow()
+                            .block()
+                            .header()
+                            .historyRoot())
                     .isEqualTo(head.root());
             assertThat(authority.trust().check(WitnessTrust.RFC_3161, exported(".tst"), note.digest()))
                     .isInstanceOf(WitnessTrust.Confirmed.class);
@@ -73,10 +83,14 @@ class AnchoringCommandTest {
         NodeSettings settings = new NodeSettings(
                 "",
                 Map.of(
-                        Setting.DIRECTORY, directory.resolve("delft").toString(),
-                        Setting.LISTEN, "127.0.0.1:0",
-                        Setting.ANCHOR_AUTHORITIES, authority.serve().toString(),
-                        Setting.ANCHOR_ML_DSA_KEY, "ml-dsa.p12"));
+                        Setting.DIRECTORY,
+                        directory.resolve("delft").toString(),
+                        Setting.LISTEN,
+                        "127.0.0.1:0",
+                        Setting.ANCHOR_AUTHORITIES,
+                        authority.serve().toString(),
+                        Setting.ANCHOR_ML_DSA_KEY,
+                        "ml-dsa.p12"));
         Validator validator = settings.createKeys().validator("delft");
         PublicKey key = settings.account().publicKey();
         Files.writeString(settings.path(Setting.ANCHOR_ROOTS), authority.rootPem());
@@ -100,7 +114,9 @@ class AnchoringCommandTest {
 
     private Bytes exported(String extension) throws Exception {
         try (var files = Files.list(directory.resolve("out"))) {
-            Path file = files.filter(name -> name.toString().endsWith(extension)).findFirst().orElseThrow();
+            Path file = files.filter(name -> name.toString().endsWith(extension))
+                    .findFirst()
+                    .orElseThrow();
             return Bytes.wrap(Files.readAllBytes(file));
         }
     }

@@ -18,6 +18,9 @@ public interface AnchorLedger {
     /** Whether the node has the present state, and a call can become final. */
     boolean isRunning();
 
+    /** Whether a version of the contract is in force. */
+    boolean hasContract();
+
     /** The height of the last final block. */
     long height();
 

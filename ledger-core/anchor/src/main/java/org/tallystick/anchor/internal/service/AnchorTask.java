@@ -15,7 +15,7 @@ import org.tallystick.model.SafeText;
  */
 public abstract class AnchorTask {
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    static final Duration MAX_RETRY = Duration.ofMinutes(5);
+    static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(AnchorTask.class);
     private static final int MAX_PROBLEM = 300;

@@ -51,6 +51,11 @@ public final class NodeAnchorLedger implements AnchorLedger {
     }
 
     @Override
+    public boolean hasContract() {
+        return ledger.state().schemas().containsKey(anchors.name());
+    }
+
+    @Override
     public long height() {
         return ledger.head().height();
     }

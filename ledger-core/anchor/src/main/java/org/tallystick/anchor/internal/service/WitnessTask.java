@@ -48,6 +48,9 @@ public final class WitnessTask extends AnchorTask {
 
     @Override
     boolean step() throws IOException, InterruptedException {
+        if (!ledger.hasContract()) {
+            return false; // no fault of the witness; the schedule warns
+        }
         Anchors.Standing standing =
                 ledger.query(new Anchors.StandingOf(new Anchors.Engagement(ledger.account(), name)));
         anchored = standing.anchored();

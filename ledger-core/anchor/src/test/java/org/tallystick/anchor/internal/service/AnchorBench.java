@@ -32,7 +32,8 @@ final class AnchorBench implements AnchorLedger {
     private final Set<Long> news = new HashSet<>();
 
     AnchorSchedule schedule() {
-        return new AnchorSchedule(this, new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.empty()), INTERVAL);
+        return new AnchorSchedule(
+                this, new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.empty()), INTERVAL);
     }
 
     /** Adds a block with a transaction of an application, and lets time pass. */
@@ -84,6 +85,11 @@ final class AnchorBench implements AnchorLedger {
     @Override
     public boolean isRunning() {
         return isRunning;
+    }
+
+    @Override
+    public boolean hasContract() {
+        return true;
     }
 
     @Override

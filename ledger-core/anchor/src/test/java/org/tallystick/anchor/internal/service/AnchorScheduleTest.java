@@ -115,6 +115,9 @@ class AnchorScheduleTest {
         settle(schedule);
 
         assertThat(ledger.calls).isEmpty();
-        assertThat(schedule.warnings(ledger.now())).singleElement().asString().contains("role anchorer", "propose anchoring");
+        assertThat(schedule.warnings(ledger.now()))
+                .singleElement()
+                .asString()
+                .contains("role anchorer", "propose anchoring");
     }
 }

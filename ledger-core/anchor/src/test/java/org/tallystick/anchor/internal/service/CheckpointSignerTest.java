@@ -20,7 +20,8 @@ import org.tallystick.model.Hash;
 class CheckpointSignerTest {
     private static final HistoryHead HEAD = new HistoryHead(Hash.ZERO, 12, Hash.ZERO);
 
-    private final CheckpointSigner signer = new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.of(new byte[32]));
+    private final CheckpointSigner signer =
+            new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.of(new byte[32]));
 
     @Test
     void eachKeyAloneAcceptsTheCheckpointAndNoOther() throws MalformedException {
@@ -31,7 +32,8 @@ class CheckpointSignerTest {
         assertThat(keys).hasSize(2);
         for (VerifierKey key : keys) {
             assertThat(note.verify(List.of(VerifierKey.parse(key.toString())))).containsExactly(key);
-            for (String other : List.of(new HistoryHead(Hash.ZERO, 13, Hash.ZERO).text(), HEAD.text() + "extension\n")) {
+            for (String other :
+                    List.of(new HistoryHead(Hash.ZERO, 13, Hash.ZERO).text(), HEAD.text() + "extension\n")) {
                 assertThatThrownBy(() -> new SignedNote(other, note.signatures()).verify(List.of(key)))
                         .hasMessageContaining("is wrong");
             }

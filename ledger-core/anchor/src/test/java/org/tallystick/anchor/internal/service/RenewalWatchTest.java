@@ -59,7 +59,9 @@ class RenewalWatchTest {
     }
 
     private List<Entry> renewals() {
-        return ledger.entries().stream().filter(entry -> entry.anchor().isEmpty()).toList();
+        return ledger.entries().stream()
+                .filter(entry -> entry.anchor().isEmpty())
+                .toList();
     }
 
     @Test
@@ -85,7 +87,9 @@ class RenewalWatchTest {
         assertThat(renewals()).allSatisfy(renewal -> {
             assertThat(renewal.renews()).isEqualTo(renewal.number());
             assertThat(renewal.stamp().evidence())
-                    .isEqualTo(ledger.query(new Anchors.PathOf(0, renewal.renews())).root().toBytes());
+                    .isEqualTo(ledger.query(new Anchors.PathOf(0, renewal.renews()))
+                            .root()
+                            .toBytes());
         });
     }
 
@@ -101,7 +105,10 @@ class RenewalWatchTest {
 
         assertThat(renewals()).isEmpty();
         assertThat(requests).as("one anchor, and one try a day").isEqualTo(3);
-        assertThat(task.warnings(ledger.now())).singleElement().asString().contains("has not renewed", firstEnd.toString());
+        assertThat(task.warnings(ledger.now()))
+                .singleElement()
+                .asString()
+                .contains("has not renewed", firstEnd.toString());
 
         certificateEnd = Optional.of(firstEnd.plus(YEAR));
         settle(task);
@@ -153,7 +160,8 @@ class RenewalWatchTest {
 
     private void lie(Instant expires) throws Exception {
         AccountId liar = ledger.bench.grant(ledger.bench.account("liar"), Anchors.ANCHORER, "");
-        Anchors.Stamp stamp = new Anchors.Stamp("rfc3161", "authority", Instant.EPOCH, Optional.of(expires), Bytes.utf8("false"));
+        Anchors.Stamp stamp =
+                new Anchors.Stamp("rfc3161", "authority", Instant.EPOCH, Optional.of(expires), Bytes.utf8("false"));
         ledger.bench.call(liar, new Anchors.Renew(ledger.entries().size(), stamp));
     }
 }
