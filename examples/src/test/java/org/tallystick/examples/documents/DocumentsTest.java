@@ -30,6 +30,7 @@ class DocumentsTest {
             "start/sql.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
+            "start/certificates.md",
             "run/accounts.md",
             "run/roles.md",
             "run/decide.md",
@@ -74,7 +75,7 @@ class DocumentsTest {
     @Test
     void allJavaCodeIsCompiledAsPartOfTheExamples() throws Exception {
         StringBuilder sources = new StringBuilder();
-        for (String directory : List.of("examples/src", "ledger-core/contracts/src")) {
+        for (String directory : List.of("examples/src", "ledger-core/contracts/src", "ledger-core/certificates/src")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));
             }

@@ -142,8 +142,7 @@ public final class CertificateIssuer {
     }
 
     private static Bytes compressed(Bytes publicKey) {
-        return Es256.point(publicKey)
-                .map(point -> Bytes.wrap(point.getEncoded(true)))
+        return Es256.compressed(publicKey)
                 .orElseThrow(() -> new IllegalArgumentException("the holder's key is no point of P-256"));
     }
 

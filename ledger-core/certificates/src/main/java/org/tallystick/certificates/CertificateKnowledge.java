@@ -203,10 +203,15 @@ public final class CertificateKnowledge {
     public boolean isRevokedForWallets(String token, int key, int index, Instant now) throws MalformedException {
         Jws jws = Jws.read(token);
         Jws.require(jws.header(), "typ", TokenStatusList.TYPE);
-        IssuerKey listed = knownKey(key);
-        IssuerKey signer = knownKey(WalletCode.keyNumber(jws));
-        if (!CertificateIssuer.maySignList(signer, listed)
-                || !jws.isSignedBy(signer.terms().publicKey())) {
+        IssuerKey listed = catalogue
+                .key(key)
+                .orElseThrow(() -> new MalformedException("key " + key + " is not known"))
+                .key();
+        boolean isSigned = catalogue.keys().stream()
+                .map(KeyStatus::key)
+                .filter(signer -> CertificateIssuer.maySignList(signer, listed))
+                .anyMatch(signer -> jws.isSignedBy(signer.terms().publicKey()));
+        if (!isSigned) {
             throw new MalformedException("the status list is not signed by the issuer of key " + key);
         }
         Jws.require(jws.payload(), "sub", WalletCode.statusUrl(listed.terms().address(), key));
@@ -216,12 +221,5 @@ public final class CertificateKnowledge {
         return TokenStatusList.fromJson(Jws.member(jws.payload(), "status_list"))
                         .statusAt(index)
                 != 0;
-    }
-
-    private IssuerKey knownKey(int number) throws MalformedException {
-        return catalogue
-                .key(number)
-                .orElseThrow(() -> new MalformedException("key " + number + " is not known"))
-                .key();
     }
 }

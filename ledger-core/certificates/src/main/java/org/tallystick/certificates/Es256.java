@@ -74,15 +74,21 @@ final class Es256 {
         return JsonText.object("kty", "EC", "crv", "P-256", "x", x, "y", y);
     }
 
-    /** The uncompressed point of a JSON Web Key; {@link #verify} finds out whether it is on the curve. */
+    /** The compressed point of a JSON Web Key. */
     static Bytes fromJwk(JsonNode jwk) throws MalformedException {
         Jws.require(jwk, "kty", "EC");
         Jws.require(jwk, "crv", "P-256");
         Bytes x = Jws.fromBase64(Jws.member(jwk, "x").text());
         Bytes y = Jws.fromBase64(Jws.member(jwk, "y").text());
-        if (x.size() != NUMBER_BYTES || y.size() != NUMBER_BYTES) {
-            throw jwk.error("x and y have 32 bytes each");
-        }
-        return new CanonicalWriter(1 + 2 * NUMBER_BYTES).u8(4).raw(x).raw(y).toBytes();
+        Bytes point =
+                new CanonicalWriter(1 + 2 * NUMBER_BYTES).u8(4).raw(x).raw(y).toBytes();
+        return compressed(point)
+                .filter(valid -> x.size() == NUMBER_BYTES)
+                .orElseThrow(() -> jwk.error("x and y are no point of P-256"));
+    }
+
+    /** The compressed form of a point in either form. */
+    static Optional<Bytes> compressed(Bytes encoded) {
+        return point(encoded).map(point -> Bytes.wrap(point.getEncoded(true)));
     }
 }

@@ -60,7 +60,10 @@ public final class P256Key {
         return publicKey;
     }
 
-    /** A request (PKCS #10, in DER) with which a certificate authority makes this key's X.509 certificate. */
+    /**
+     * A request (PKCS #10, in DER) with which a certificate authority makes this key's X.509 certificate. Ask it
+     * to name the key's address as an alternative name: wallets compare that with the issuer.
+     */
     public Bytes signingRequest(String name) {
         return KeyDocuments.request(this, name);
     }

@@ -31,8 +31,10 @@ import org.tallystick.model.Hash;
 record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) implements CertificateCode {
     private static final String TYPE = "dc+sd-jwt";
     private static final Set<String> OWN_CLAIMS = Set.of("iss", "vct", "iat", "exp", "status", "cnf");
-    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,4}");
+    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,4}");
+    private static final int MAX_NUMBER = 65_535;
     private static final String KINDS = "/kinds/";
+    private static final String STATUS = "/status/";
 
     /** The URLs in a certificate, all below the address of its key. */
     record Addresses(String issuer, String type, String statusList) {
@@ -46,20 +48,16 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
     }
 
     static String statusUrl(String address, int key) {
-        return address + "/status/" + key;
+        return address + STATUS + key;
     }
 
-    /** What a JWT's header says of the key that signs it. */
+    /** What a JWT's header says of the key that signs it. Some wallets reject a header that has both members. */
     static Map<String, Object> keyHeader(IssuerKey key) {
         List<String> chain = key.terms().chain().stream()
                 .map(certificate ->
                         Base64.getEncoder().encodeToString(certificate.der().toArray()))
                 .toList();
-        return JsonText.object("kid", Integer.toString(key.number()), "x5c", chain.isEmpty() ? null : chain);
-    }
-
-    static int keyNumber(Jws jws) throws MalformedException {
-        return number(Jws.member(jws.header(), "kid").text());
+        return chain.isEmpty() ? Map.of("kid", Integer.toString(key.number())) : Map.of("x5c", chain);
     }
 
     static String disclosure(Bytes salt, Field field, String value) {
@@ -91,20 +89,21 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
                 Jws.member(jws.payload(), "iss").text(),
                 Jws.member(jws.payload(), "vct").text(),
                 Jws.member(status, "uri").text());
-        int kindAt = addresses.type().lastIndexOf(KINDS);
-        int kind = number(kindAt < 0 ? "" : addresses.type().substring(kindAt + KINDS.length()));
+        int key = numberAfter(STATUS, addresses.statusList());
+        int kind = numberAfter(KINDS, addresses.type());
         int index = (int) Jws.member(status, "idx").number(0, Certificates.LIST_SIZE - 1);
         CertificateHeader header =
-                new CertificateHeader(keyNumber(jws), kind, index, jws.time("iat"), jws.time("exp"), sdJwt.holder());
+                new CertificateHeader(key, kind, index, jws.time("iat"), jws.time("exp"), sdJwt.holder());
         return new WalletCode(header, addresses, sdJwt);
     }
 
-    private static int number(String text) throws MalformedException {
-        if (!NUMBER.matcher(text).matches()) {
-            throw new MalformedException(
-                    "\"kid\" is the number of a key, and \"vct\" ends in " + KINDS + " and that of a kind");
+    private static int numberAfter(String folder, String url) throws MalformedException {
+        int at = url.lastIndexOf(folder);
+        String digits = at < 0 ? "" : url.substring(at + folder.length());
+        if (!NUMBER.matcher(digits).matches() || Integer.parseInt(digits) > MAX_NUMBER) {
+            throw new MalformedException("an address does not end in " + folder + " and a number");
         }
-        return Integer.parseInt(text);
+        return Integer.parseInt(digits);
     }
 
     @Override

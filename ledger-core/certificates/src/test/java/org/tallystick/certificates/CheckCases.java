@@ -309,7 +309,18 @@ final class CheckCases {
                 Status.UNREADABLE);
         reject("WALLET, another type", resign(Map.of("typ", "JWT"), Map.of()), Status.UNREADABLE);
         reject("WALLET, a critical extension", resign(Map.of("crit", List.of("b64")), Map.of()), Status.UNREADABLE);
-        reject("WALLET, a key with a leading zero", resign(Map.of("kid", "04"), Map.of()), Status.UNREADABLE);
+        add(
+                "WALLET, a kid that says nothing",
+                resign(Map.of("kid", "any"), Map.of()),
+                NOW,
+                Status.VALID,
+                Subject.NOT_SHOWN);
+        reject("WALLET, a key with a leading zero", withList(Delft.ADDRESS + "/status/04"), Status.UNREADABLE);
+        reject("WALLET, key zero", withList(Delft.ADDRESS + "/status/0"), Status.UNKNOWN);
+        reject("WALLET, a key beyond 16 bits", withList(Delft.ADDRESS + "/status/65536"), Status.UNREADABLE);
+        String ones = Jws.base64(Bytes.fromHex("01".repeat(32)));
+        Map<String, Object> offCurve = Map.of("jwk", Map.of("kty", "EC", "crv", "P-256", "x", ones, "y", ones));
+        reject("WALLET, a holder off the curve", resign(Map.of(), Map.of("cnf", offCurve)), Status.UNREADABLE);
         reject("WALLET, no status", resign(Map.of(), Map.of("status", Map.of())), Status.UNREADABLE);
         reject("WALLET, an end that is a text", resign(Map.of(), Map.of("exp", "never")), Status.UNREADABLE);
         reject(
@@ -334,8 +345,8 @@ final class CheckCases {
                 "WALLET, another's type",
                 resign(Map.of(), Map.of("vct", "https://evil.example/kinds/1")),
                 Status.OUTSIDE_TERMS);
-        Map<String, Object> elsewhere = Map.of("status_list", Map.of("idx", 0, "uri", Delft.ADDRESS + "/status/2"));
-        reject("WALLET, another status list", resign(Map.of(), Map.of("status", elsewhere)), Status.OUTSIDE_TERMS);
+        reject("WALLET, a status list elsewhere", withList("https://evil.example/status/4"), Status.OUTSIDE_TERMS);
+        reject("WALLET, the status list of another key", withList(Delft.ADDRESS + "/status/2"), Status.FORGED);
         reject("WALLET, a claim that the kind lacks", resign(Map.of(), Map.of("nbf", 1)), Status.OUTSIDE_TERMS);
     }
 
@@ -422,6 +433,10 @@ final class CheckCases {
         header.putAll(inHeader);
         payload.putAll(inPayload);
         return Jws.sign(Delft.secret(CURRENT), "", header, payload) + "~";
+    }
+
+    private String withList(String uri) throws MalformedException {
+        return resign(Map.of(), Map.of("status", Map.of("status_list", Map.of("idx", 0, "uri", uri))));
     }
 
     private String disclosing(List<Object> parts) throws MalformedException {

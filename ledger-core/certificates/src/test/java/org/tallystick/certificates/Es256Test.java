@@ -52,6 +52,6 @@ class Es256Test {
 
         Bytes read = Es256.fromJwk(JsonText.parse(JsonText.compact(Es256.toJwk(key))));
 
-        assertThat(Es256.point(read)).isEqualTo(Es256.point(key));
+        assertThat(read).isEqualTo(key);
     }
 }

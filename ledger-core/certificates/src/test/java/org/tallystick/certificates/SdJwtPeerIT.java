@@ -166,11 +166,8 @@ class SdJwtPeerIT {
 
     private IssuerKey itsKey() throws Exception {
         Bytes point = Es256.fromJwk(Jws.member(result("task", "keys"), "issuer"));
-        Bytes compressed = Bytes.wrap(Es256.point(point).orElseThrow().getEncoded(true));
         return Delft.admitted(
-                1,
-                new KeyTerms(
-                        "delft", compressed, Delft.START, Delft.day(365), Delft.day(545), Delft.ADDRESS, List.of()));
+                1, new KeyTerms("delft", point, Delft.START, Delft.day(365), Delft.day(545), Delft.ADDRESS, List.of()));
     }
 
     private static String answered(String sdJwt, P256Key phone) throws MalformedException {

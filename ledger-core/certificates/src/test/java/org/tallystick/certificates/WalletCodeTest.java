@@ -12,7 +12,7 @@ class WalletCodeTest {
 
         SdJwt sdJwt = SdJwt.read(certificate.sdJwt());
 
-        assertThat(sdJwt.jws().header().members()).containsOnlyKeys("alg", "typ", "kid", "x5c");
+        assertThat(sdJwt.jws().header().members()).containsOnlyKeys("alg", "typ", "x5c");
         assertThat(sdJwt.jws().payload().members())
                 .containsOnlyKeys("iss", "vct", "iat", "exp", "status", "cnf", "_sd", "_sd_alg");
         assertThat(Jws.member(sdJwt.jws().payload(), "_sd").list(5))

@@ -46,11 +46,16 @@ record CertificateTables(
     static final int STATUS_PAGES = CertificateRecords.LIST_SIZE / PAGE_BITS;
     static final int VOUCHERS_A_PAGE = 1_000;
 
-    /** The claims that one proof can have. */
-    private static final int MAX_CLAIMS = 1_000;
+    /**
+     * The room of the catalogue, in KiB, and what its parts take at most. So it stays within what a node lets one query allocate.
+     * Since no value counts for less than 4, it also stays within the 1,000 claims of one proof.
+     */
+    private static final int MAX_SIZE = 4_000;
 
-    /** Keeps the knowledge small enough for a phone: vouchers add at most 4.8 MB. */
-    private static final int MAX_VOUCHER_PAGES = 150;
+    private static final int KIND_SIZE = 5;
+    private static final int KEY_SIZE = 7;
+    private static final int STATUS_LIST_SIZE = 17;
+    private static final int VOUCHER_PAGE_SIZE = 32;
 
     Head counts(StateReader state) {
         return head.get(state).orElse(new Head(0, 0, Instant.EPOCH));
@@ -103,16 +108,14 @@ record CertificateTables(
     /** Whether one proof can hold what {@link #catalogue} reads. Status pages count from the start: revoking needs no room. */
     boolean fitsOneProof(StateReader state) {
         Head counts = counts(state);
-        int claims = 1 + counts.kinds() + counts.keys();
-        int pagesOfVouchers = 0;
+        int size = counts.kinds() * KIND_SIZE + counts.keys() * KEY_SIZE;
         for (int number = 1; number <= counts.keys(); number++) {
             IssuerKey key = keys.get(state, number).orElseThrow();
             if (hasLists(key, counts)) {
-                claims += STATUS_PAGES;
-                pagesOfVouchers += voucherPages(key.vouched());
+                size += STATUS_LIST_SIZE + voucherPages(key.vouched()) * VOUCHER_PAGE_SIZE;
             }
         }
-        return claims + pagesOfVouchers <= MAX_CLAIMS && pagesOfVouchers <= MAX_VOUCHER_PAGES;
+        return size <= MAX_SIZE;
     }
 
     private static boolean hasLists(IssuerKey key, Head counts) {

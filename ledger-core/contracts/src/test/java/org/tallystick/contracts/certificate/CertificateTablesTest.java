@@ -32,11 +32,11 @@ class CertificateTablesTest extends CertifiersBench {
 
     @Test
     void aFullCatalogueStillTakesRevocationsAndExpiryMakesRoom() throws Exception {
-        for (int step = 0; step < 9; step++) { // 1 + 198 × 5 claims
+        for (int step = 0; step < 11; step++) { // with the last one, 166 keys of 24 KiB
             bench.orderAll(
                     OFFICE,
                     Stream.generate(() -> new AdmitKey(terms("delft")))
-                            .limit(22)
+                            .limit(15)
                             .toArray(Call<?>[]::new));
         }
         int last = admit();

@@ -69,7 +69,7 @@ export function readWalletForm(text) {
   const addresses = [payload.iss, payload.vct, uri];
   check(header.typ === TYPE && addresses.every((address) => typeof address === 'string'), 'this is no SD-JWT VC');
   const terms = {
-    key: numberIn(header.kid),
+    key: numberIn(/\/status\/(\d+)$/.exec(uri)?.[1]),
     kind: numberIn(/\/kinds\/(\d+)$/.exec(payload.vct)?.[1]),
     index: wholeNumber(idx, LIST_SIZE - 1),
     issuedAt: wholeNumber(payload.iat, MAX_TIME),
