@@ -5,7 +5,6 @@ module org.tallystick.certificates {
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;
     requires org.bouncycastle.util;
-    requires org.slf4j;
 
     exports org.tallystick.certificates;
 }

@@ -31,8 +31,7 @@ import org.tallystick.model.Hash;
 record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) implements CertificateCode {
     private static final String TYPE = "dc+sd-jwt";
     private static final Set<String> OWN_CLAIMS = Set.of("iss", "vct", "iat", "exp", "status", "cnf");
-    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,4}");
-    private static final int MAX_NUMBER = 65_535;
+    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,4}");
     private static final String KINDS = "/kinds/";
     private static final String STATUS = "/status/";
 
@@ -100,7 +99,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
     private static int numberAfter(String folder, String url) throws MalformedException {
         int at = url.lastIndexOf(folder);
         String digits = at < 0 ? "" : url.substring(at + folder.length());
-        if (!NUMBER.matcher(digits).matches() || Integer.parseInt(digits) > MAX_NUMBER) {
+        if (!NUMBER.matcher(digits).matches()) {
             throw new MalformedException("an address does not end in " + folder + " and a number");
         }
         return Integer.parseInt(digits);

@@ -11,6 +11,7 @@ import static org.tallystick.certificates.Delft.day;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,6 @@ import org.tallystick.contracts.certificate.CertificateRecords.RetireKey;
 import org.tallystick.contracts.certificate.CertificateRecords.Revoke;
 import org.tallystick.contracts.certificate.CertificateRecords.Vouch;
 import org.tallystick.contracts.certificate.Certificates;
-import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -62,6 +62,7 @@ final class CheckCases {
     private final IssuedCertificate revoked;
     private final IssuedCertificate vouched;
     private final IssuedCertificate vouchedAndRevoked;
+    private final CarelessIssuer careless;
     private int serial;
 
     CheckCases(Hash chainId) {
@@ -70,6 +71,7 @@ final class CheckCases {
         revoked = issue(CURRENT, Delft.request());
         vouched = issue(STOLEN, Delft.request());
         vouchedAndRevoked = issue(STOLEN, Delft.request());
+        careless = new CarelessIssuer(good, Delft.secret(CURRENT));
     }
 
     /** What the governors decide at the start. */
@@ -108,8 +110,8 @@ final class CheckCases {
         }
         addSpoiledPaper();
         addSpoiledJwts();
-        addSpoiledDisclosures();
-        addSpoiledKeyBinding();
+        cases.addAll(new DisclosureCases(good, revoked, careless).all());
+        addOddEncodings();
         return List.copyOf(cases);
     }
 
@@ -307,22 +309,25 @@ final class CheckCases {
                 "WALLET, alg none",
                 Jws.encode(Map.of("alg", "none", "typ", "dc+sd-jwt", "kid", "4")) + "." + payload + ".~",
                 Status.UNREADABLE);
-        reject("WALLET, another type", resign(Map.of("typ", "JWT"), Map.of()), Status.UNREADABLE);
-        reject("WALLET, a critical extension", resign(Map.of("crit", List.of("b64")), Map.of()), Status.UNREADABLE);
+        reject("WALLET, another type", careless.resign(Map.of("typ", "JWT"), Map.of()), Status.UNREADABLE);
+        reject(
+                "WALLET, a critical extension",
+                careless.resign(Map.of("crit", List.of("b64")), Map.of()),
+                Status.UNREADABLE);
         add(
                 "WALLET, a kid that says nothing",
-                resign(Map.of("kid", "any"), Map.of()),
+                careless.resign(Map.of("kid", "any"), Map.of()),
                 NOW,
                 Status.VALID,
                 Subject.NOT_SHOWN);
-        reject("WALLET, a key with a leading zero", withList(Delft.ADDRESS + "/status/04"), Status.UNREADABLE);
-        reject("WALLET, key zero", withList(Delft.ADDRESS + "/status/0"), Status.UNKNOWN);
-        reject("WALLET, a key beyond 16 bits", withList(Delft.ADDRESS + "/status/65536"), Status.UNREADABLE);
+        reject("WALLET, a key with a leading zero", careless.withList(Delft.ADDRESS + "/status/04"), Status.UNREADABLE);
+        reject("WALLET, key zero", careless.withList(Delft.ADDRESS + "/status/0"), Status.UNREADABLE);
+        reject("WALLET, a key beyond 16 bits", careless.withList(Delft.ADDRESS + "/status/65536"), Status.UNKNOWN);
         String ones = Jws.base64(Bytes.fromHex("01".repeat(32)));
         Map<String, Object> offCurve = Map.of("jwk", Map.of("kty", "EC", "crv", "P-256", "x", ones, "y", ones));
-        reject("WALLET, a holder off the curve", resign(Map.of(), Map.of("cnf", offCurve)), Status.UNREADABLE);
-        reject("WALLET, no status", resign(Map.of(), Map.of("status", Map.of())), Status.UNREADABLE);
-        reject("WALLET, an end that is a text", resign(Map.of(), Map.of("exp", "never")), Status.UNREADABLE);
+        reject("WALLET, a holder off the curve", careless.resign(Map.of(), Map.of("cnf", offCurve)), Status.UNREADABLE);
+        reject("WALLET, no status", careless.resign(Map.of(), Map.of("status", Map.of())), Status.UNREADABLE);
+        reject("WALLET, an end that is a text", careless.resign(Map.of(), Map.of("exp", "never")), Status.UNREADABLE);
         reject(
                 "WALLET, an index outside the list",
                 sign(Form.WALLET, header(CURRENT, 1, Certificates.LIST_SIZE, ISSUED, ENDS)),
@@ -336,64 +341,63 @@ final class CheckCases {
                 "WALLET, a signature of zeros",
                 signed + "." + Jws.base64(Bytes.wrap(new byte[64])) + "~",
                 Status.FORGED);
-        reject("WALLET, another hash", resign(Map.of(), Map.of("_sd_alg", "md5")), Status.FORGED);
+        reject("WALLET, another hash", careless.resign(Map.of(), Map.of("_sd_alg", "md5")), Status.FORGED);
         reject(
                 "WALLET, another issuer",
-                resign(Map.of(), Map.of("iss", "https://gouda.example")),
+                careless.resign(Map.of(), Map.of("iss", "https://gouda.example")),
                 Status.OUTSIDE_TERMS);
         reject(
                 "WALLET, another's type",
-                resign(Map.of(), Map.of("vct", "https://evil.example/kinds/1")),
+                careless.resign(Map.of(), Map.of("vct", "https://evil.example/kinds/1")),
                 Status.OUTSIDE_TERMS);
-        reject("WALLET, a status list elsewhere", withList("https://evil.example/status/4"), Status.OUTSIDE_TERMS);
-        reject("WALLET, the status list of another key", withList(Delft.ADDRESS + "/status/2"), Status.FORGED);
-        reject("WALLET, a claim that the kind lacks", resign(Map.of(), Map.of("nbf", 1)), Status.OUTSIDE_TERMS);
-    }
-
-    private void addSpoiledDisclosures() throws MalformedException {
-        SdJwt whole = SdJwt.read(good.sdJwt());
-        String first = whole.disclosures().get(0);
-        reject("WALLET, no ~ at all", whole.token(), Status.UNREADABLE);
-        reject("WALLET, no final ~", whole.token() + "~" + first, Status.UNREADABLE);
-        reject("WALLET, an empty disclosure", whole.token() + "~~", Status.FORGED);
-        reject("WALLET, a disclosure twice", good.sdJwt() + first + "~", Status.FORGED);
         reject(
-                "WALLET, another's disclosure",
-                SdJwt.join(whole.token(), SdJwt.read(revoked.sdJwt()).disclosures()),
-                Status.FORGED);
-        reject("WALLET, a digest twice", resign(Map.of(), Map.of("_sd", List.of("a", "a"))), Status.FORGED);
-        for (String name : List.of("_sd", "...", "exp")) {
-            reject("WALLET, a disclosure named " + name, disclosing(List.of("salt", name, 1)), Status.FORGED);
-        }
-        reject("WALLET, a disclosure of two parts", disclosing(List.of("salt", "name")), Status.FORGED);
-        reject("WALLET, a disclosure of four parts", disclosing(List.of("salt", "name", "a", "b")), Status.FORGED);
-        reject("WALLET, an answer as a text", disclosing(List.of("salt", "adult", "true")), Status.OUTSIDE_TERMS);
-        reject("WALLET, a name as a number", disclosing(List.of("salt", "name", 7)), Status.OUTSIDE_TERMS);
-        reject("WALLET, a field named __proto__", disclosing(List.of("salt", "__proto__", "a")), Status.OUTSIDE_TERMS);
+                "WALLET, a status list elsewhere",
+                careless.withList("https://evil.example/status/4"),
+                Status.OUTSIDE_TERMS);
+        reject("WALLET, the status list of another key", careless.withList(Delft.ADDRESS + "/status/2"), Status.FORGED);
+        reject(
+                "WALLET, a claim that the kind lacks",
+                careless.resign(Map.of(), Map.of("nbf", 1)),
+                Status.OUTSIDE_TERMS);
     }
 
-    private void addSpoiledKeyBinding() throws MalformedException {
-        String adult = show(good.sdJwt(), "adult");
-        String binding = CertificateHolder.answer(adult, PHONE, CHALLENGE, NOW).substring(adult.length());
-        Status notHolder = Status.NOT_THE_HOLDER;
-        ask("WALLET, the answer for other fields", good.sdJwt() + binding, notHolder, null);
-        ask(
-                "WALLET, answered 15 minutes ago",
-                CertificateHolder.answer(adult, PHONE, CHALLENGE, NOW.minusSeconds(900)),
-                Status.VALID,
-                Subject.PROVEN);
-        ask(
-                "WALLET, answered too long ago",
-                CertificateHolder.answer(adult, PHONE, CHALLENGE, NOW.minusSeconds(901)),
-                notHolder,
-                null);
-        ask(
-                "WALLET, answered in the future",
-                CertificateHolder.answer(adult, PHONE, CHALLENGE, NOW.plusSeconds(901)),
-                notHolder,
-                null);
-        Map<String, Object> payload = plain(Jws.read(binding).payload());
-        ask("WALLET, an answer of another type", adult + Jws.sign(PHONE, "JWT", Map.of(), payload), notHolder, null);
+    /** Where the JSON and UTF-8 readers of different languages tend to differ. */
+    private void addOddEncodings() throws MalformedException {
+        String[] jwt = SdJwt.read(good.sdJwt()).jws().signed().toUtf8().split("\\.", -1);
+        String payload = Jws.fromBase64(jwt[1]).toUtf8();
+        String end = "\"exp\":" + ENDS.getEpochSecond();
+        Map<String, String> payloads = new LinkedHashMap<>();
+        payloads.put("a member twice", payload.replace(end, end + "," + end));
+        payloads.put("a fraction", payload.replace(end, end + ".0"));
+        payloads.put("an exponent", payload.replace(end, end + "e0"));
+        payloads.put("a byte order mark", (char) 0xfeff + payload);
+        payloads.forEach((name, json) -> {
+            String signed = jwt[0] + "." + Jws.base64(Bytes.utf8(json));
+            String signature = Jws.base64(Delft.secret(CURRENT).sign(Bytes.utf8(signed)));
+            reject("WALLET, " + name, signed + "." + signature + "~", Status.UNREADABLE);
+        });
+        reject(
+                "WALLET, a name that is null",
+                careless.disclosing(Arrays.asList("salt", "name", null)),
+                Status.OUTSIDE_TERMS);
+        reject(
+                "WALLET, a name in a list",
+                careless.disclosing(List.of("salt", "name", List.of("a"))),
+                Status.OUTSIDE_TERMS);
+        String date = "2001-02-03\n";
+        reject(
+                "WALLET, a date and a line",
+                careless.disclosing(List.of("salt", "birth_date", date)),
+                Status.OUTSIDE_TERMS);
+        PaperCode code = PaperCode.read(good.paper());
+        List<PaperCode.Part> parts = new ArrayList<>(code.parts());
+        parts.set(0, new PaperCode.ShownPart(Bytes.wrap(new byte[PaperCode.SALT_BYTES]), (char) 0xfeff + "Eva"));
+        String marked = PaperCode.sign(Delft.secret(CURRENT), chainId, code.header(), parts)
+                .text();
+        add("PAPER, a byte order mark in a value", marked, NOW, Status.VALID, Subject.NAMED);
+        String hex = Base45.decode(marked.substring(PaperCode.PREFIX.length())).toHex();
+        Bytes surrogate = Bytes.fromHex(hex.replace("efbbbf457661", "eda080457661"));
+        reject("PAPER, no UTF-8", PaperCode.PREFIX + Base45.encode(surrogate), Status.UNREADABLE);
     }
 
     private IssuedCertificate issue(int key, Request request) {
@@ -423,31 +427,6 @@ final class CheckCases {
         return form == Form.PAPER
                 ? PaperCode.sign(secret, chainId, header, parts).text()
                 : WalletCode.sign(secret, Delft.admitted(header.key(), KEYS.get(0)), header, disclosures);
-    }
-
-    /** The good certificate without disclosures, signed again with changed members. */
-    private String resign(Map<String, Object> inHeader, Map<String, Object> inPayload) throws MalformedException {
-        Jws jws = SdJwt.read(good.sdJwt()).jws();
-        Map<String, Object> header = plain(jws.header());
-        Map<String, Object> payload = plain(jws.payload());
-        header.putAll(inHeader);
-        payload.putAll(inPayload);
-        return Jws.sign(Delft.secret(CURRENT), "", header, payload) + "~";
-    }
-
-    private String withList(String uri) throws MalformedException {
-        return resign(Map.of(), Map.of("status", Map.of("status_list", Map.of("idx", 0, "uri", uri))));
-    }
-
-    private String disclosing(List<Object> parts) throws MalformedException {
-        String disclosure = Jws.encode(parts);
-        return resign(Map.of(), Map.of("_sd", List.of(SdJwt.digest(disclosure)))) + disclosure + "~";
-    }
-
-    private static Map<String, Object> plain(JsonNode object) throws MalformedException {
-        Map<String, Object> members = new LinkedHashMap<>();
-        object.members().forEach((name, member) -> members.put(name, JsonText.valueOf(member)));
-        return members;
     }
 
     private static String show(String text, String... fields) throws MalformedException {

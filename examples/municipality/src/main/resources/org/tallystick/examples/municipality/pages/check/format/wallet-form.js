@@ -37,13 +37,14 @@ function numberIn(digits) {
 
 /**
  * @param {any} confirmation the claim `cnf`
- * @returns {string | undefined} the point of its key; undefined if it is not on the curve
+ * @returns {string} the point of its key
  */
 export function holderIn({ jwk }) {
   const [x, y] = [jwk.x, jwk.y].map(fromBase64Url);
   const hasSizes = x.length === COORDINATE_SIZE && y.length === COORDINATE_SIZE;
-  check(jwk.kty === 'EC' && jwk.crv === 'P-256' && hasSizes, "the holder's key is not of P-256");
-  return pointOf(join(x, y));
+  const point = jwk.kty === 'EC' && jwk.crv === 'P-256' && hasSizes ? pointOf(join(x, y)) : undefined;
+  check(point, "the holder's key is no point of P-256");
+  return point;
 }
 
 /**
