@@ -73,3 +73,10 @@ test('without knowledge and without a server there is an error, never an empty l
 test('a browser that cannot store knowledge still uses it', async () => {
   assert.equal((await newBrowser({ isFull: true })(NEWER_FILE)).knowledge.height, KNOWLEDGE.height);
 });
+
+test('a server that is busy is asked again', async () => {
+  newBrowser();
+  const responses = [new Response(null, { status: 503 }), new Response(NEWER_FILE.slice())];
+  globalThis.fetch = async () => responses.shift() ?? Response.error();
+  assert.deepEqual(await renewKnowledge(GENESIS), { knowledge: KNOWLEDGE });
+});

@@ -29,7 +29,7 @@ test('each verdict is one whole sentence, and only a valid one begins with "Vali
   const kinds = new Map(CASES.map((recorded) => [[recorded.status, recorded.subject].join(), recorded]));
   for (const { name, status } of kinds.values()) {
     const sentence = await sentenceOf(name);
-    assert.match(sentence, status === 'VALID' ? /^Valid as of 5 Mar 2030/ : /^Not /, name);
+    assert.match(sentence, status === 'VALID' ? /^Valid: as of 5 Mar 2030/ : /^Not [a-z ]+: /, name);
     assert.match(sentence, /^[^…{]*\.$/, name);
   }
 });

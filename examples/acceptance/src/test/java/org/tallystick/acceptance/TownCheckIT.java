@@ -72,13 +72,13 @@ class TownCheckIT extends TownBrowser {
         page.context().setOffline(true);
         page.reload();
         choose(page, "wallet.txt", (certificate.sdJwt() + "\n").getBytes(StandardCharsets.UTF_8));
-        read(page, "Geldig volgens de stand van");
+        read(page, "Geldig: volgens de stand van");
         read(page, "Nieuwere lijsten ophalen lukt nu niet");
         page.context().setOffline(false);
         press(page, "Haal nieuwere lijsten op");
         page.waitForFunction("() => !document.querySelector('[aria-disabled]')");
         paste(page, certificate.paper());
-        look(page, "is ingetrokken", "check-revoked");
+        look(page, "1994) ingetrokken", "check-revoked");
     }
 
     /** An answer counts once: offered again it is a copy, with and without a new challenge. */
@@ -124,7 +124,7 @@ class TownCheckIT extends TownBrowser {
         offerLists(page, older, "are older than those in use");
         offerLists(page, older.slice(1, older.size() - 1), "are damaged");
         paste(page, certificate.sdJwt());
-        look(page, "the issuer has revoked this certificate", "check-saved-revoked");
+        look(page, "1994) is revoked", "check-saved-revoked");
         paste(page, certificate.sdJwt() + "WyJzYWx0IiwiYWR1bHQiLHRydWVd~");
         read(page, "this certificate was changed");
         assertThat(requests).isEmpty();

@@ -51,9 +51,11 @@ function shownFacts({ shown, issuedAt, validUntil }) {
  */
 function verdictNote(verdict, asOf, now) {
   const mayBeRevoked = verdict.outcome === 'VALID' && isStale(asOf, now);
+  const sentence = verdictInWords(verdict, asOf);
+  const endOfGist = sentence.indexOf(':') + 1;
   return note(
     toneOf(verdict, asOf, now),
-    el('p.verdict', verdictInWords(verdict, asOf)),
+    el('p.verdict', el('strong', sentence.slice(0, endOfGist)), sentence.slice(endOfGist)),
     mayBeRevoked && el('p', t('check.stale', { age: ageInWords(asOf, now) })),
     verdict.statement && shownFacts(verdict.statement),
   );
@@ -108,7 +110,7 @@ class Checker {
       this.#wipe();
       this.#result.focus();
     };
-    showStep(this.#result, content, row(el('button', { onclick: wipe }, label)));
+    showStep(this.#result, content, el('div.row.below-verdict', el('button', { onclick: wipe }, label)));
   }
 
   /**

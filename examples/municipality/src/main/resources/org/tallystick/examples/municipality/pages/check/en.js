@@ -11,16 +11,15 @@ export default {
   'check.wipe': 'Clear the screen',
   'check.stale': 'The lists are {age}. It may have been revoked since.',
 
-  'verdict.VALID': 'Valid as of {asOf:moment}: {title} from {issuer}, {whom}.',
-  'verdict.REVOKED': 'Not valid as of {asOf:moment}: the issuer has revoked {certificate}.',
+  'verdict.VALID': 'Valid: as of {asOf:moment} this is “{title}” from {issuer}, {whom}.',
+  'verdict.REVOKED': 'Not valid: as of {asOf:moment} {certificate} is revoked.',
   'verdict.EXPIRED': 'Not valid: {certificate} has expired.',
   'verdict.NOT_YET_VALID': 'Not valid yet: {certificate} is dated {from:moment}, so look at the clock of this device.',
-  'verdict.KEY_STOLEN':
-    'Not valid as of {asOf:moment}: it was signed with a stolen key, so its holder must ask for a new one.',
+  'verdict.KEY_STOLEN': 'Not valid: the key that signed it was stolen, so its holder must ask for a new certificate.',
   'verdict.FORGED': 'Not valid: this certificate was changed, or its issuer never signed it.',
   'verdict.OUTSIDE_TERMS': 'Not valid: the key that signed this certificate was not allowed to issue it.',
   'verdict.UNKNOWN':
-    'Not valid as of {asOf:moment}: its issuer or kind is unknown, so try newer lists if it is very new.',
+    'Not valid: the lists of {asOf:moment} lack its issuer or kind; if it is very new, try newer lists.',
   'verdict.NOT_THE_HOLDER':
     'Not proven: this is not the holder’s answer to your code, so it may be a copy or another person’s.',
   'verdict.UNREADABLE': 'Not valid: this is not a certificate, or a part of it is missing.',

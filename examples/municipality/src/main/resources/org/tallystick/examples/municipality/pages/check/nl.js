@@ -11,19 +11,17 @@ export default {
   'check.wipe': 'Wis het scherm',
   'check.stale': 'De lijsten zijn {age}. De verklaring kan intussen zijn ingetrokken.',
 
-  'verdict.VALID': 'Geldig volgens de stand van {asOf:moment}: {title} van {issuer}, {whom}.',
-  'verdict.REVOKED': 'Niet geldig volgens de stand van {asOf:moment}: {certificate} is ingetrokken.',
+  'verdict.VALID': 'Geldig: volgens de stand van {asOf:moment} is dit “{title}” van {issuer}, {whom}.',
+  'verdict.REVOKED': 'Niet geldig: volgens de stand van {asOf:moment} is {certificate} ingetrokken.',
   'verdict.EXPIRED': 'Niet geldig: {certificate} is verlopen.',
   'verdict.NOT_YET_VALID':
     'Nog niet geldig: {certificate} is van {from:moment}; kijk of de klok van dit apparaat goed staat.',
   'verdict.KEY_STOLEN':
-    'Niet geldig volgens de stand van {asOf:moment}: de verklaring is getekend met een gestolen sleutel, dus de ' +
-    'houder moet een nieuwe aanvragen.',
+    'Niet geldig: de sleutel die tekende is gestolen, dus de houder moet een nieuwe verklaring aanvragen.',
   'verdict.FORGED': 'Niet geldig: deze verklaring is gewijzigd, of de uitgever heeft haar nooit getekend.',
   'verdict.OUTSIDE_TERMS': 'Niet geldig: de sleutel die deze verklaring tekende, mocht haar niet afgeven.',
   'verdict.UNKNOWN':
-    'Niet geldig volgens de stand van {asOf:moment}: uitgever of soort is onbekend; probeer nieuwere ' +
-    'lijsten als de verklaring erg nieuw is.',
+    'Niet geldig: de lijsten van {asOf:moment} kennen uitgever of soort niet; probeer nieuwere lijsten.',
   'verdict.NOT_THE_HOLDER':
     'Niet bewezen: dit is niet het antwoord van de houder op uw code, dus het kan een kopie of van een ander zijn.',
   'verdict.UNREADABLE': 'Niet geldig: dit is geen verklaring, of er ontbreekt een deel.',

@@ -42,7 +42,7 @@ function forWhom(statement) {
 }
 
 /**
- * The one sentence: valid or not, for whom, and as of when.
+ * The one sentence: valid or not, for whom, and as of when. Its first colon follows the gist.
  * @param {Verdict} verdict
  * @param {number} asOf the time of the knowledge, in Unix milliseconds
  * @returns {string}

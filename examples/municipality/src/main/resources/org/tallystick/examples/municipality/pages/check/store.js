@@ -1,6 +1,6 @@
 // Fetches the checker's knowledge, and keeps the newest in the browser. Its requests are the same for every reader.
 import { fromHex, readGenesis } from '../../tallystick.js';
-import { SECOND, refuse, storedTrust } from '../kit/kit.js';
+import { SECOND, pause, refuse, storedTrust } from '../kit/kit.js';
 import { readKnowledge, updateKnowledge } from './format/knowledge.js';
 
 /** @import { Genesis } from '../../tallystick.js' */
@@ -12,7 +12,10 @@ const GENESIS = '../v1/genesis';
 const KNOWLEDGE = 'public/certificates/knowledge';
 const CACHE = 'knowledge';
 
-/** How long a download may take. A reader who has knowledge is not kept waiting for it. */
+/** The statuses after which it is asked again. */
+const BUSY = [429, 503];
+
+/** How long a download may take, with all its tries. A reader who has knowledge is not kept waiting for it. */
 const PATIENCE = 60 * SECOND;
 
 /**
@@ -20,8 +23,13 @@ const PATIENCE = 60 * SECOND;
  * @returns {Promise<Uint8Array>}
  */
 async function fetchBytes(path) {
+  const request = { credentials: /** @type {const} */ ('omit'), signal: AbortSignal.timeout(PATIENCE) };
   try {
-    const response = await fetch(path, { credentials: 'omit', signal: AbortSignal.timeout(PATIENCE) });
+    let response = await fetch(path, request);
+    while (BUSY.includes(response.status)) {
+      await pause(SECOND);
+      response = await fetch(path, request);
+    }
     return response.ok ? new Uint8Array(await response.arrayBuffer()) : refuse('UNREACHABLE');
   } catch {
     return refuse('UNREACHABLE');
