@@ -19,11 +19,11 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
+import org.tallystick.signers.DeviceSigner;
 
 /** Makes the anchor service from the settings {@code anchor.*}. A node anchors if they name a witness. */
 record AnchorSettings(NodeSettings settings) {
     private static final String DIRECTORY = "anchors";
-    private static final String ML_DSA_KEY = "ml-dsa";
 
     /** The time of a node, for witnesses, which are made before it. */
     private static final class WitnessClock implements LedgerService, InstantSource {
@@ -50,14 +50,14 @@ record AnchorSettings(NodeSettings settings) {
         }
     }
 
-    /** Adds the service, if the node anchors. Makes its key files if they are missing. */
+    /** Adds the service, if the node anchors. Makes its key files if it has not anchored before. */
     void addServiceTo(LedgerBuilder node) {
         if (!hasWitness()) {
             return;
         }
         WitnessClock clock = new WitnessClock();
-        AnchorService.Builder service =
-                AnchorService.builder(key(Setting.ANCHOR_KEY, NodeSettings.ACCOUNT_KEY), settings.file(DIRECTORY));
+        Signer key = key(Setting.ANCHOR_KEY);
+        AnchorService.Builder service = AnchorService.builder(key, settings.file(DIRECTORY));
         settings.read(Setting.ANCHOR_MINUTES, text -> service.every(Duration.ofMinutes(Integer.parseInt(text))));
         settings.read(Setting.ANCHOR_RENEW_DAYS, text -> service.renewBefore(Duration.ofDays(Integer.parseInt(text))));
         if (isSet(Setting.ANCHOR_AUTHORITIES)) {
@@ -67,7 +67,7 @@ record AnchorSettings(NodeSettings settings) {
             addEthereum(service, clock);
         }
         if (isSet(Setting.ANCHOR_ML_DSA_KEY)) {
-            service.mlDsa(mlDsaSeed());
+            service.mlDsa(mlDsaSeed(key));
         }
         node.service(clock).service(service.build());
     }
@@ -111,15 +111,26 @@ record AnchorSettings(NodeSettings settings) {
     }
 
     /** A key file holds 32 secret bytes under the passphrase. Those of this file are used for nothing but ML-DSA. */
-    private byte[] mlDsaSeed() {
-        if (key(Setting.ANCHOR_ML_DSA_KEY, ML_DSA_KEY) instanceof PrivateKey inFile) {
+    private byte[] mlDsaSeed(Signer ed25519) {
+        Signer key = key(Setting.ANCHOR_ML_DSA_KEY);
+        if (key instanceof PrivateKey inFile && !key.publicKey().equals(ed25519.publicKey())) {
             return inFile.seed(SecretAccess.granted());
         }
-        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a file; no device is supported for ML-DSA");
+        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a key file of its own, and no device");
     }
 
-    private Signer key(Setting setting, String name) {
-        return settings.read(setting, place -> settings.keys().openOrCreate(setting.key(), place, name));
+    /** Verifiers know the keys, so a new one must not take the place of an absent one unseen. */
+    private Signer key(Setting setting) {
+        boolean isAbsent = !DeviceSigner.isAddress(settings.text(setting)) && !Files.exists(settings.path(setting));
+        if (isAbsent && Files.exists(settings.file(DIRECTORY))) {
+            throw settings.wrong(
+                    setting,
+                    "there is no " + settings.path(setting)
+                            + "; put it back, or if this node never had that key, make it"
+                            + " with tallystick keys --new FILE");
+        }
+        return settings.read(
+                setting, place -> settings.keys().openOrCreate(setting.key(), place, NodeSettings.ACCOUNT_KEY));
     }
 
     /** The host, which has no secret in it, as the rest of an address may. It stands on the ledger. */

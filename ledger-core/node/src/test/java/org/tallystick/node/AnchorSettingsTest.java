@@ -68,6 +68,16 @@ class AnchorSettingsTest {
         assertThat(directory.resolve("ml-dsa.p12")).exists();
     }
 
+    @Test
+    void aNodeThatHasAnchoredMakesNoNewKey(@TempDir Path home) throws IOException {
+        Files.createDirectory(home.resolve("anchors"));
+
+        assertThatThrownBy(() ->
+                        settings(Map.of(Setting.DIRECTORY, home.toString())).addServiceTo(Ledger.builder()))
+                .hasMessageContainingAll("change anchor.key:", "put it back");
+        assertThat(home.resolve("anchor.p12")).doesNotExist();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -81,6 +91,7 @@ class AnchorSettingsTest {
                 "ANCHOR_ETHEREUM_CHAIN | '' | above 0",
                 "ANCHOR_ETHEREUM_KEY | letter.txt | 64 hexadecimal digits",
                 "ANCHOR_ETHEREUM_MAX_GWEI | -1 | above 0",
+                "ANCHOR_ML_DSA_KEY | anchor.p12 | of its own",
                 "ANCHOR_MINUTES | 0 | a year apart",
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })

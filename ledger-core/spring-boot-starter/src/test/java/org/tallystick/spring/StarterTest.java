@@ -34,12 +34,14 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.tallystick.anchor.AnchorService;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.node.Setting;
 import org.tallystick.testkit.LongRun;
@@ -125,6 +127,25 @@ class StarterTest {
                                 .count())
                         .isZero());
         assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @Test
+    void aHostThatNamesAWitnessGetsTheAnchorServiceWithItsContractAndMeters() throws IOException {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32));
+        host().withBean(MeterRegistry.class, () -> registry)
+                .withPropertyValues(
+                        "tallystick.anchor.ethereum[0]=http://127.0.0.1:1", "tallystick.anchor.ethereum-chain=5")
+                .run(context -> {
+                    Ledger ledger = context.getBean(Ledger.class);
+                    assertThat(ledger.service(AnchorService.class)).isPresent();
+                    assertThat(ledger.genesis().lists(new Anchors().id())).isTrue();
+                    assertThat(registry.get("tallystick.anchor.blocks")
+                                    .tag("witness", "ethereum-5")
+                                    .gauge()
+                                    .value())
+                            .isZero();
+                });
     }
 
     @ParameterizedTest
