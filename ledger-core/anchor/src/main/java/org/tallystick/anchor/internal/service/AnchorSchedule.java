@@ -70,7 +70,7 @@ public final class AnchorSchedule extends AnchorTask {
             return false;
         }
         return wantedHeight.get() >= last.size()
-                || (new Pause(last.at(), interval).isOver(ledger.now()) && hasNewsAfter(last));
+                || (new ClockPause(last.at(), interval).isOver(ledger.now()) && hasNewsAfter(last));
     }
 
     private boolean hasNewsAfter(Anchor last) throws InterruptedException {

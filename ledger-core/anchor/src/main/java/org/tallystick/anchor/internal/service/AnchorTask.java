@@ -21,7 +21,7 @@ public abstract class AnchorTask {
     private static final int MAX_PROBLEM = 300;
 
     final AnchorLedger ledger;
-    private volatile Pause retry = Pause.NONE;
+    private volatile ClockPause retry = ClockPause.NONE;
     private volatile Optional<String> problem = Optional.empty();
     private volatile long failures;
 
@@ -43,7 +43,7 @@ public abstract class AnchorTask {
         }
         try {
             boolean hasMoved = step();
-            retry = Pause.NONE;
+            retry = ClockPause.NONE;
             problem = Optional.empty();
             return hasMoved;
         } catch (IOException | RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
@@ -57,7 +57,7 @@ public abstract class AnchorTask {
 
     /** Lets the next attempt come at once. */
     public void hurry() {
-        retry = Pause.NONE;
+        retry = ClockPause.NONE;
     }
 
     /** What needs an operator's attention. */
@@ -82,7 +82,7 @@ public abstract class AnchorTask {
         }
         Duration doubled =
                 retry.length().isZero() ? FIRST_RETRY : retry.length().multipliedBy(2);
-        retry = new Pause(began, doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY);
+        retry = new ClockPause(began, doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY);
         failures++;
         problem = Optional.of(shown);
     }

@@ -24,7 +24,7 @@ final class RenewalWatch {
     private final Duration margin;
     private long renewed;
     private long nextEntry;
-    private Pause pause = Pause.NONE;
+    private ClockPause pause = ClockPause.NONE;
     private volatile Optional<Instant> deadline = Optional.empty();
 
     RenewalWatch(AnchorLedger ledger, String kind, Duration margin) {
@@ -76,7 +76,7 @@ final class RenewalWatch {
     /** Notes that a renewal has ended, whatever it gained; the next waits. */
     void rest() {
         Duration share = margin.dividedBy(TRIES_IN_MARGIN);
-        pause = new Pause(ledger.now(), share.compareTo(MIN_PAUSE) > 0 ? share : MIN_PAUSE);
+        pause = new ClockPause(ledger.now(), share.compareTo(MIN_PAUSE) > 0 ? share : MIN_PAUSE);
     }
 
     /** Whether a stamp with this end outlasts the deadline. One under the very certificate that ends gains nothing. */

@@ -31,7 +31,7 @@ public final class WitnessTask extends AnchorTask {
     private final AttemptFile file;
     private final RenewalWatch renewals;
     private final AtomicLong stamps = new AtomicLong();
-    private Pause asked = Pause.NONE;
+    private ClockPause asked = ClockPause.NONE;
     private volatile long anchored;
     private volatile Optional<Instant> waitingSince = Optional.empty();
     private volatile Optional<Path> quarantined = Optional.empty();
@@ -89,14 +89,14 @@ public final class WitnessTask extends AnchorTask {
     }
 
     private boolean ask(StampAttempt attempt) throws IOException {
-        asked = Pause.NONE;
+        asked = ClockPause.NONE;
         Progress progress = witness.advance(attempt.digest(), attempt.state());
         if (progress instanceof Progress.Pending pending) {
             boolean hasChanged = !pending.state().equals(attempt.state());
             if (hasChanged) {
                 file.write(attempt.withState(pending.state()));
             }
-            asked = new Pause(ledger.now(), pending.pause());
+            asked = new ClockPause(ledger.now(), pending.pause());
             return hasChanged;
         }
         if (progress instanceof Progress.Fixed fixed) {
