@@ -1,0 +1,256 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.microsoft.playwright.ElementHandle;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateVerdict;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.certificates.CertificateVerdict.Subject;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+
+/** The life of certificates on the screens of officers and a resident. zbarimg reads what they print and show. */
+class TownCertificatesIT extends TownBrowser {
+    private static final String NAME = "Zoë van der Hoeven";
+    private static final String ADDRESS = "Burgemeester Kerflaan 12, 9999 AB Kerfstede";
+    private static final int SIDE_OF_VERSION_15 = 17 + 4 * 15;
+    private static final int MARGINS = 8;
+
+    private final CertificateDesk driver = new CertificateDesk(town);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aCertificateIsDefinedIssuedShownRevokedAndOutlivesATheft() throws Exception {
+        speak("en");
+        Page desk = signedInAtDesk();
+        defineKind(desk);
+        int key = admitKey(desk);
+        Page phone = askAndFetch(desk);
+        showOnlyTheAge(phone);
+        String paper = issueAndPrint(desk);
+
+        speak("en");
+        reportTheftAndVouch(desk, key, paper);
+        driver.admitKey(366, 366);
+        renewAndSaveForWallet(phone);
+        revoke(desk, paper);
+    }
+
+    private Page signedInAtDesk() {
+        return staff(town.organisation(MadeUpTown.TOWN), Town.OFFICER, 0, "desk");
+    }
+
+    private void defineKind(Page desk) throws IOException {
+        go(desk, "desk/kind");
+        desk.fill("[name=title_en]", "Proof of residence");
+        desk.fill("[name=title_nl]", "Bewijs van inschrijving");
+        press(desk, "Add a field");
+        look(desk, "Field 5", "certificates-kind");
+        press(desk, "Ask a colleague to approve");
+        approve(desk, "The title and labels become public", "certificates-order-kind");
+        go(desk, "desk/kinds");
+        look(desk, "Proof of residence", "certificates-kinds");
+    }
+
+    private int admitKey(Page desk) throws IOException {
+        town.officer(0).call(new MakeIssuerKey());
+        go(desk, "desk/keys");
+        press(desk, "For wallets", "Ask a colleague to approve");
+        approve(desk, "wallets will not accept it", "certificates-order-key");
+        return driver.keys().get(0).number();
+    }
+
+    /** Looks at the order that has just been prepared, and has a colleague approve it. */
+    private void approve(Page desk, String sentence, String name) throws IOException {
+        desk.waitForSelector("[role=alert] .note.warn, .note.warn b");
+        Summary order = approveLatest();
+        assertThat(order.failed()).isZero();
+        go(desk, "desk/order?id=" + order.order().toHex());
+        look(desk, sentence, name);
+    }
+
+    private Page askAndFetch(Page desk) throws IOException {
+        speak("nl");
+        Page phone = open("papers/ask");
+        phone.selectOption("[name=kind]", new SelectOption().setLabel("Bewijs van inschrijving"));
+        phone.fill("[name=name]", NAME);
+        phone.fill("[name=born]", "1990-05-17");
+        look(phone, "Uw volledige naam", "certificates-ask");
+        press(phone, "Aanvragen");
+        look(phone, "Kom binnen 14 dagen", "certificates-waiting");
+
+        speak("en");
+        go(desk, "desk");
+        look(desk, NAME, "certificates-counter");
+        press(desk, NAME);
+        fillIn(desk, NAME);
+        desk.fill("[name=code]", "no code");
+        press(desk, "Issue");
+        look(desk, "This is not the code of this request", "certificates-request");
+        desk.fill("[name=code]", phone.innerText(".code"));
+        press(desk, "Issue");
+        read(desk, "can fetch it now");
+
+        speak("nl");
+        press(phone, "Opnieuw kijken");
+        look(phone, ADDRESS, "certificates-mine");
+        return phone;
+    }
+
+    private static void fillIn(Page desk, String name) {
+        desk.fill("[name=value_name]", name);
+        desk.fill("[name=value_date_of_birth]", "1990-05-17");
+        desk.fill("[name=value_address]", ADDRESS);
+        desk.check("[name=sure]");
+    }
+
+    private void showOnlyTheAge(Page phone) throws Exception {
+        List<String> operations = new CopyOnWriteArrayList<>();
+        phone.onRequest(request -> operations.add(request.method()));
+        Challenge challenge = new Challenge("in-person", PrintedCode.random('Q').text());
+        press(phone, "Laten zien");
+        tick(phone, "show_is_18_or_older");
+        phone.fill("[name=challenge]", challenge.nonce());
+        look(phone, "Wat mag de ander zien?", "certificates-choose");
+        press(phone, "QR-code tonen");
+        look(phone, "Deze code bewijst ook", "certificates-shown");
+
+        String text = scan(Path.of("target/screenshots/town-certificates-shown-nl.png"));
+
+        CertificateKnowledge knowledge = driver.knowledge();
+        CertificateVerdict.Shown shown =
+                knowledge.check(text, town.now(), challenge).shown().orElseThrow();
+        assertThat(shown.values()).isEqualTo(Map.of("is_18_or_older", "true"));
+        assertThat(shown.subject()).isEqualTo(Subject.PROVEN);
+        assertThat(knowledge
+                        .check(text, town.now(), Challenge.fresh("in-person"))
+                        .status())
+                .isEqualTo(Status.NOT_THE_HOLDER);
+        assertThat(phone.innerText("main")).doesNotContain(NAME);
+        assertThat(operations).as("showing tells the town nothing").doesNotContain("POST");
+    }
+
+    private String issueAndPrint(Page desk) throws Exception {
+        speak("en");
+        go(desk, "desk");
+        press(desk, "Proof of residence");
+        fillIn(desk, "Pieter Papierman");
+        press(desk, "Issue");
+        look(desk, "Print it now", "certificates-issued");
+        desk.fill("[name=address]", "P. Papierman\nBurgemeester Kerflaan 12\n9999 AB Kerfstede");
+        press(desk, "Show the page");
+        look(desk, "How to check this certificate", "certificates-sheet");
+        String[] viewBox = desk.getAttribute("svg.qr", "viewBox").split(" ", -1);
+        assertThat(Integer.parseInt(viewBox[2]) - MARGINS).isLessThanOrEqualTo(SIDE_OF_VERSION_15);
+
+        Path pdf = directory.resolve("certificate.pdf");
+        desk.pdf(new Page.PdfOptions().setPath(pdf).setPreferCSSPageSize(true));
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
+        String sheet = "target/screenshots/town-certificates-printed";
+        Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "150", "-singlefile", pdf.toString(), sheet));
+        String text = scan(Path.of(sheet + ".png"));
+
+        CertificateVerdict verdict = driver.knowledge().check(text, town.now());
+        assertThat(verdict.isValid()).isTrue();
+        assertThat(verdict.shown().orElseThrow().values()).hasSize(4).containsEntry("address", ADDRESS);
+        assertSpoiledPageIsUnreadable(Path.of(sheet + ".png"));
+        return text;
+    }
+
+    /** Every third band of the page is torn away, which is more than level M restores. */
+    private void assertSpoiledPageIsUnreadable(Path page) throws Exception {
+        BufferedImage picture = ImageIO.read(page.toFile());
+        int band = 40;
+        int[] white = new int[picture.getWidth()];
+        Arrays.fill(white, -1);
+        for (int y = 0; y < picture.getHeight(); y++) {
+            if (y / band % 3 == 0) {
+                picture.setRGB(0, y, white.length, 1, white, 0, 0);
+            }
+        }
+        Path spoiled = directory.resolve("spoiled.png");
+        ImageIO.write(picture, "png", spoiled.toFile());
+        assertThatThrownBy(() -> scan(spoiled)).isInstanceOf(AssertionError.class);
+    }
+
+    /** Base45 can end in a space, so only zbarimg's own line end goes. */
+    private static String scan(Path picture) throws Exception {
+        String output = Programs.run(new ProcessBuilder(
+                "zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", picture.toString()));
+        return output.lines()
+                .filter(line -> line.startsWith("TSC:"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Status check(String text) {
+        return driver.knowledge().check(text, town.now()).status();
+    }
+
+    /** The newest key stands first. */
+    private void reportTheftAndVouch(Page desk, int key, String paper) throws IOException {
+        go(desk, "desk/keys");
+        press(desk, "Report a theft");
+        tick(desk, "sure");
+        look(desk, "Key " + key, "certificates-keys");
+        press(desk, "Report it stolen");
+        read(desk, "The key is void");
+        assertThat(check(paper)).isEqualTo(Status.KEY_STOLEN);
+
+        press(desk, "Vouch for the honest certificates");
+        first(desk.locator("[name=extent]")).selectOption("all");
+        look(desk, "What did the thief reach?", "certificates-stolen");
+        press(desk, "Ask a colleague to approve");
+        approve(desk, "that become valid again: 2.", "certificates-order-vouch");
+        assertThat(check(paper)).isEqualTo(Status.VALID);
+    }
+
+    private void renewAndSaveForWallet(Page phone) throws IOException {
+        speak("nl");
+        press(phone, "Klaar", "Meer", "Om nieuws vragen");
+        read(phone, "Dit zegt de gemeente nu");
+        press(phone, "Meer");
+        look(phone, "Het bestand voor een wallet", "certificates-more");
+        Path file = phone.waitForDownload(() -> press(phone, "Opslaan als SD-JWT VC"))
+                .path();
+        assertThat(check(Files.readString(file))).isEqualTo(Status.VALID);
+    }
+
+    private void revoke(Page desk, String paper) throws IOException {
+        speak("en");
+        go(desk, "desk/issued");
+        desk.fill("[name=search]", "papierman");
+        ElementHandle title = desk.querySelector("h1");
+        press(desk, "Search");
+        desk.waitForFunction("old => !old.isConnected", title);
+        look(desk, "Pieter Papierman", "certificates-register");
+        assertThat(desk.innerText("main")).doesNotContain(NAME);
+        press(desk, "Pieter Papierman.*");
+        tick(desk, "sure");
+        press(desk, "Revoke");
+        look(desk, "The certificate is revoked", "certificates-revoked");
+        assertThat(check(paper)).isEqualTo(Status.REVOKED);
+    }
+}
