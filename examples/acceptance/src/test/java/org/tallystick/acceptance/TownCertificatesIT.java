@@ -1,7 +1,6 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.ElementHandle;
 import com.microsoft.playwright.Page;
@@ -10,9 +9,11 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,7 @@ class TownCertificatesIT extends TownBrowser {
         driver.admitKey(366, 366);
         renewAndSaveForWallet(phone);
         revoke(desk, paper);
+        lookInDutchOnAPhone(desk);
     }
 
     private Page signedInAtDesk() {
@@ -69,7 +71,7 @@ class TownCertificatesIT extends TownBrowser {
         press(desk, "Add a field");
         look(desk, "Field 5", "certificates-kind");
         press(desk, "Ask a colleague to approve");
-        approve(desk, "The title and labels become public", "certificates-order-kind");
+        approve(desk, "is at least 18 years before the issue", "certificates-order-kind");
         go(desk, "desk/kinds");
         look(desk, "Proof of residence", "certificates-kinds");
     }
@@ -127,8 +129,11 @@ class TownCertificatesIT extends TownBrowser {
     }
 
     private void showOnlyTheAge(Page phone) throws Exception {
-        List<String> operations = new CopyOnWriteArrayList<>();
-        phone.onRequest(request -> operations.add(request.method()));
+        List<String> requests = new CopyOnWriteArrayList<>();
+        phone.onRequest(request -> requests.add(request.url()));
+        phone.evaluate("async () => void (await navigator.serviceWorker.ready)");
+        phone.context().setOffline(true);
+        phone.reload();
         Challenge challenge = new Challenge("in-person", PrintedCode.random('Q').text());
         press(phone, "Laten zien");
         tick(phone, "show_is_18_or_older");
@@ -137,7 +142,7 @@ class TownCertificatesIT extends TownBrowser {
         press(phone, "QR-code tonen");
         look(phone, "Deze code bewijst ook", "certificates-shown");
 
-        String text = scan(Path.of("target/screenshots/town-certificates-shown-nl.png"));
+        String text = scan(print(phone, "phone")).orElseThrow();
 
         CertificateKnowledge knowledge = driver.knowledge();
         CertificateVerdict.Shown shown =
@@ -149,7 +154,10 @@ class TownCertificatesIT extends TownBrowser {
                         .status())
                 .isEqualTo(Status.NOT_THE_HOLDER);
         assertThat(phone.innerText("main")).doesNotContain(NAME);
-        assertThat(operations).as("showing tells the town nothing").doesNotContain("POST");
+        assertThat(requests)
+                .as("the phone does not try to tell the town")
+                .noneMatch(url -> url.endsWith("Certificate"));
+        phone.context().setOffline(false);
     }
 
     private String issueAndPrint(Page desk) throws Exception {
@@ -165,17 +173,13 @@ class TownCertificatesIT extends TownBrowser {
         String[] viewBox = desk.getAttribute("svg.qr", "viewBox").split(" ", -1);
         assertThat(Integer.parseInt(viewBox[2]) - MARGINS).isLessThanOrEqualTo(SIDE_OF_VERSION_15);
 
-        Path pdf = directory.resolve("certificate.pdf");
-        desk.pdf(new Page.PdfOptions().setPath(pdf).setPreferCSSPageSize(true));
-        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
-        String sheet = "target/screenshots/town-certificates-printed";
-        Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "150", "-singlefile", pdf.toString(), sheet));
-        String text = scan(Path.of(sheet + ".png"));
+        List<Path> pictures = print(desk, "paper");
+        String text = scan(pictures).orElseThrow();
 
         CertificateVerdict verdict = driver.knowledge().check(text, town.now());
         assertThat(verdict.isValid()).isTrue();
         assertThat(verdict.shown().orElseThrow().values()).hasSize(4).containsEntry("address", ADDRESS);
-        assertSpoiledPageIsUnreadable(Path.of(sheet + ".png"));
+        assertSpoiledPageIsUnreadable(pictures.get(0));
         return text;
     }
 
@@ -192,17 +196,32 @@ class TownCertificatesIT extends TownBrowser {
         }
         Path spoiled = directory.resolve("spoiled.png");
         ImageIO.write(picture, "png", spoiled.toFile());
-        assertThatThrownBy(() -> scan(spoiled)).isInstanceOf(AssertionError.class);
+        assertThat(scan(List.of(spoiled))).isEmpty();
     }
 
-    /** Base45 can end in a space, so only zbarimg's own line end goes. */
-    private static String scan(Path picture) throws Exception {
-        String output = Programs.run(new ProcessBuilder(
-                "zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", picture.toString()));
-        return output.lines()
+    /** One sheet at two resolutions: a code is random, and a scanner too has more than one look at it. */
+    private List<Path> print(Page page, String name) throws Exception {
+        String pdf = directory.resolve(name + ".pdf").toString();
+        page.pdf(new Page.PdfOptions().setPath(Path.of(pdf)).setPreferCSSPageSize(true));
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf))).containsPattern("Pages: +1\n");
+        List<Path> pictures = new ArrayList<>();
+        for (String dpi : List.of("150", "110")) {
+            String picture = "target/screenshots/town-certificates-" + name + "-" + dpi;
+            Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", dpi, "-singlefile", pdf, picture));
+            pictures.add(Path.of(picture + ".png"));
+        }
+        return pictures;
+    }
+
+    /** Base45 can end in a space, so only the line end goes. The status 4 says that a picture has no code. */
+    private static Optional<String> scan(List<Path> pictures) throws Exception {
+        String script = "zbarimg --quiet --raw -Sdisable -Sqrcode.enable \"$@\" || [ $? = 4 ]";
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        pictures.forEach(picture -> command.add(picture.toString()));
+        return Programs.run(new ProcessBuilder(command))
+                .lines()
                 .filter(line -> line.startsWith("TSC:"))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     private Status check(String text) {
@@ -252,5 +271,15 @@ class TownCertificatesIT extends TownBrowser {
         press(desk, "Revoke");
         look(desk, "The certificate is revoked", "certificates-revoked");
         assertThat(check(paper)).isEqualTo(Status.REVOKED);
+    }
+
+    private void lookInDutchOnAPhone(Page desk) throws IOException {
+        press(desk, "Nederlands");
+        speak("nl");
+        read(desk, "Het dossier wissen");
+        desk.setViewportSize(360, 800);
+        look(desk, "Het dossier wissen", "certificates-revoked");
+        go(desk, "desk/keys");
+        look(desk, "De volgende sleutel", "certificates-keys");
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.certificates;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contracts.certificate.CertificateRecords.Field;
@@ -71,5 +72,14 @@ public final class CertificateHolder {
      */
     public static String answer(String text, P256Key key, Challenge challenge, Instant now) throws MalformedException {
         return CertificateCode.read(text).answer(key, challenge, now);
+    }
+
+    /**
+     * The public key that a text names as its holder's; empty for one that is only printed. It is true only if a check has passed.
+     *
+     * @throws MalformedException when the text is no certificate
+     */
+    public static Optional<Bytes> keyIn(String text) throws MalformedException {
+        return CertificateCode.read(text).header().holder();
     }
 }

@@ -65,7 +65,7 @@ public final class CertificateOperations {
             @MaxBytes(33) Optional<Bytes> holderKey)
             implements Write<RequestTicket> {}
 
-    /** A request, and the code that the phone shows at the counter. No officer is shown that code. */
+    /** A request, and the code that the phone shows at the counter. The officers' list does not have that code. */
     public record RequestTicket(Hash id, String code) {}
 
     /** What has become of a request. */

@@ -6,22 +6,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateIssuer;
 import org.tallystick.certificates.CertificateKnowledge;
 import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.IssuedCertificate;
-import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
@@ -72,17 +71,37 @@ final class Issuing {
         Version<CertificateDossier> version = kit.dossiers()
                 .find(wish.id(), CertificateDossier.class)
                 .filter(found -> found.value().asker().equals(Optional.of(request.caller())))
-                .filter(found -> found.value().holderKey().isPresent())
                 .orElseThrow(() -> Operation.refusal("NotFound"));
         CertificateDossier old = version.value();
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        Operation.require(catalogue.standingOf(old.issued()) == CertificateStanding.VOUCHED, "NothingToDo");
-        Kind kind = catalogue.all().kind(old.kind()).orElseThrow();
-        Map<String, String> given = kind.definition().fields().stream()
-                .filter(field -> field.age().isEmpty())
-                .collect(Collectors.toMap(Field::name, field -> old.values().get(field.name())));
-        Unsigned again = new Unsigned(kind, given, old.issued().validUntil(), old.asker(), old.holderKey());
+        Unsigned again = copyOfVouched(catalogue, old.issued().paper(), request.caller());
         return catalogue.viewOf(request.file(version.revise(sign(catalogue, again, request)), old.revocation()));
+    }
+
+    /** Takes all from the signed text. The rest of a dossier is only the word of the service's key, which must not get a signature. */
+    private Unsigned copyOfVouched(TownCatalogue catalogue, String paper, AccountId asker) {
+        CertificateVerdict.Shown shown = check(catalogue, paper)
+                .filter(CertificateVerdict.Shown::vouched)
+                .orElseThrow(() -> Operation.refusal("NothingToDo"));
+        Map<String, String> given = new HashMap<>(shown.values());
+        shown.kind().definition().fields().stream()
+                .filter(field -> field.age().isPresent())
+                .forEach(field -> given.remove(field.name()));
+        try {
+            Optional<Bytes> holderKey = CertificateHolder.keyIn(paper);
+            Operation.require(holderKey.isPresent(), "NotFound");
+            return new Unsigned(shown.kind(), given, shown.validUntil(), Optional.of(asker), holderKey);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("a text that has passed its check cannot be read", e);
+        }
+    }
+
+    /** What a checker reads; empty unless the certificate is valid. */
+    private Optional<CertificateVerdict.Shown> check(TownCatalogue catalogue, String paper) {
+        CertificateVerdict verdict = CertificateKnowledge.trusting(
+                        kit.ledger().chainId(), 0, catalogue.now(), catalogue.all())
+                .check(paper, catalogue.now());
+        return verdict.isValid() ? verdict.shown() : Optional.empty();
     }
 
     private static Unsigned unsigned(
@@ -116,11 +135,8 @@ final class Issuing {
 
     /** The dossier has what a checker will read, so a certificate that would not pass never leaves. */
     private CertificateDossier dossierOf(TownCatalogue catalogue, Unsigned unsigned, IssuedCertificate issued) {
-        CertificateVerdict verdict = CertificateKnowledge.trusting(
-                        kit.ledger().chainId(), 0, catalogue.now(), catalogue.all())
-                .check(issued.paper(), catalogue.now());
-        Operation.require(verdict.isValid(), "CertificateNotValid");
-        CertificateVerdict.Shown shown = verdict.shown().orElseThrow();
+        CertificateVerdict.Shown shown =
+                check(catalogue, issued.paper()).orElseThrow(() -> Operation.refusal("CertificateNotValid"));
         return new CertificateDossier(
                 unsigned.kind().number(),
                 CertificateDossier.subjectOf(unsigned.kind().definition().fields(), shown.values()),

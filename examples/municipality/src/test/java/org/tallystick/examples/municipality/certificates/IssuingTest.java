@@ -13,7 +13,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.certificates.P256Key;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contracts.certificate.CertificateRecords.Catalogue;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
@@ -32,6 +36,8 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class IssuingTest {
@@ -137,5 +143,26 @@ class IssuingTest {
 
         counter.refuses(
                 "NotFound", counter.phone, new RenewCertificate(posted.line().id()));
+    }
+
+    @Test
+    void aThiefOfTheServicesKeyGetsNothingOfTheirOwnSignedByRenewing() throws MalformedException {
+        CertificateView honest = counter.onPhone();
+        counter.stealAndVouch();
+        counter.admitKey();
+        AccountId thief = counter.account("thief");
+        CertificateDossier real = counter.kit
+                .dossiers()
+                .get(honest.line().id(), CertificateDossier.class)
+                .value();
+        Optional<Bytes> thiefsKey = Optional.of(P256Key.generate().publicKey());
+        CertificateDossier forged = new CertificateDossier(
+                real.kind(), "Bram", BRAM.values(), real.issuedAt(), real.issued(), Optional.of(thief), thiefsKey);
+        Hash id = counter.service.clerk().file(Edit.create(forged)).id();
+
+        CertificateView renewed = counter.service.call(thief, new RenewCertificate(id));
+
+        assertThat(renewed.values()).isEqualTo(honest.values());
+        assertThat(CertificateHolder.keyIn(renewed.paper())).contains(counter.phoneKey.publicKey());
     }
 }

@@ -19,6 +19,7 @@ import {
 } from '../kit/kit.js';
 import { ageField, freeName } from './kind-fields.js';
 import { latestKinds, worded } from './parts.js';
+import { describeType } from './sentences.js';
 import { t } from './texts.js';
 
 const MAX_FIELDS = 16;
@@ -55,10 +56,7 @@ export async function drawKinds() {
 
 /** @param {Kind} kind */
 function kindCard({ name, title, version, days, fields }) {
-  const described = fields.map((field) => {
-    const type = field.age ? t('kinds.derived') : t(`type.${field.type}`);
-    return [worded(field.label), ' ', el('small.soft', field.identifies ? t('kinds.identifying', { type }) : type)];
-  });
+  const described = fields.map((field) => [worded(field.label), el('small.soft', describeType(field, fields))]);
   const change = row(linkButton(pathInRole('kind', { name }), t('kinds.change')));
   return card(worded(title), el('p.soft', t('kinds.terms', { version, days })), lines(described), change);
 }

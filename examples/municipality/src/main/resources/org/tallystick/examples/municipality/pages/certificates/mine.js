@@ -14,8 +14,8 @@ import {
   form,
   formatIsoDay,
   inputField,
-  installForOfflineUse,
   isUnreachable,
+  keepsStorage,
   linkButton,
   note,
   pathInRole,
@@ -23,7 +23,6 @@ import {
   redraw,
   row,
   selectField,
-  storageWarning,
 } from '../kit/kit.js';
 import { certificateFacts, isGood, standingBadge, worded } from './parts.js';
 import { t } from './texts.js';
@@ -50,11 +49,7 @@ async function withAnswer(entry) {
     return entry;
   }
   try {
-    const answered = await quickly(update(entry));
-    if (answered.certificate) {
-      installForOfflineUse().catch(() => undefined); // without it the page only needs a connection to open
-    }
-    return answered;
+    return await quickly(update(entry));
   } catch (error) {
     return isUnreachable(error) ? entry : Promise.reject(error);
   }
@@ -94,14 +89,15 @@ function certificateCard(entry, certificate) {
     buttons({ label: t('mine.update'), run: refresh }),
     el('p', t('mine.walletExplained')),
     buttons({ label: t('mine.forWallet'), run: () => download('certificate.sd-jwt', sdJwt) }),
-    form(confirmation(t('mine.removeForGood')), { label: t('mine.remove'), run: () => remove(entry) }),
   );
+  const removal = form(confirmation(t('mine.removeForGood')), { label: t('mine.remove'), run: () => remove(entry) });
   const show = linkButton(pathInRole('show', { id: entry.id }), t('mine.show'), { primary: true });
   return card(
     worded(line.title),
     isGood(standing) ? row(show) : el('p', standingBadge(standing)),
     certificateFacts(certificate),
     more,
+    disclosure(t('mine.removeIt'), removal),
   );
 }
 
@@ -117,11 +113,12 @@ export async function drawAsk() {
     inputField(t('request.born'), 'born', { type: 'date', max: formatIsoDay(Date.now()), autocomplete: 'bday' }),
     selectField(t('ask.how'), 'how', { phone: t('ask.onPhone'), paper: t('ask.byPost') }),
     el('p.soft', t('ask.privacy')),
+    !(await keepsStorage()) && note('warn', t('ask.mayForget')),
   ];
   /** @param {Record<string, string>} values */
   const run = async ({ kind, name, born, how }) => {
     await ask(kinds[Number(kind)], { name, born }, how === 'phone' ? await newHolderKey() : undefined);
-    await redraw([t('ask.done'), how === 'phone' && (await storageWarning())], 'papers');
+    await redraw(t('ask.done'), 'papers');
   };
   return card(null, form(fields, { label: t('ask.send'), run }));
 }

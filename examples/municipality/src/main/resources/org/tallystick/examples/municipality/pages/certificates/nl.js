@@ -70,7 +70,7 @@ export default {
   'sheet.certifies': '{town} verklaart, naar de stand op de dag van afgifte:',
   'sheet.howToCheck': 'Zo controleert u deze verklaring',
   'sheet.scan': 'Open deze pagina en scan daar de code:',
-  'sheet.codeCounts': 'Alleen wat die pagina toont, telt. Gedrukte tekst en adressen zijn te vervalsen.',
+  'sheet.codeCounts': 'Alleen wat die pagina toont, telt. Papier is te vervalsen: ga na of de site van de gemeente is.',
   'sheet.compare': 'Vergelijk wat u daar ziet met een identiteitsbewijs.',
   'sheet.namesNoSubject': 'Dit exemplaar zegt niet over wie het gaat.',
   'sheet.keepSafe': 'Een kopie is even geldig als dit blad. De gemeente ziet niet wie het controleert.',
@@ -81,7 +81,8 @@ export default {
   'kinds.new': 'Soort vastleggen',
   'kinds.none': 'De gemeente heeft nog geen soort verklaring.',
   'kinds.terms': 'Versie {version}; ten hoogste {days} dagen geldig.',
-  'kinds.derived': 'afgeleid bij afgifte',
+  'kinds.derived': 'Ja als “{date}” minstens {years} jaar vóór de afgifte ligt',
+  'kinds.defines': '“{title}” vastleggen, ten hoogste {days} dagen geldig, met:',
   'kinds.identifying': '{type}; duidt de persoon aan',
   'kinds.change': 'Nieuwe versie maken',
   'kind.heading': 'Soort vastleggen',
@@ -170,6 +171,7 @@ export default {
     'Het bestand voor een wallet bevat alle velden. Alleen deze telefoon kan bewijzen dat het van u is.',
   'mine.forWallet': 'Opslaan als SD-JWT VC',
   'mine.removeForGood': 'Voorgoed van deze telefoon verwijderen',
+  'mine.removeIt': 'Deze verklaring verwijderen',
   'mine.remove': 'Verwijderen',
   'mine.isRemoved': 'Het staat niet meer op deze telefoon.',
   'ask.title': 'Verklaring aanvragen',
@@ -178,6 +180,8 @@ export default {
   'ask.onPhone': 'Op deze telefoon',
   'ask.byPost': 'Op papier, per post',
   'ask.privacy': 'Voor een telefoon komt u één keer naar de balie. De gemeente wist deze aanvraag na 60 dagen.',
+  'ask.mayForget':
+    'Deze browser kan een verklaring vergeten; een privévenster doet dat altijd. U vraagt dan opnieuw aan.',
   'ask.send': 'Aanvragen',
   'ask.done': 'Uw aanvraag is ontvangen.',
   'show.title': 'Verklaring laten zien',
@@ -235,7 +239,7 @@ export default {
   'note.certificates.otherIssuerName':
     'Bij een controle staat er een andere naam van de uitgever dan die van deze gemeente.',
   'note.certificates.admits':
-    'Deze sleutel ondertekent voor de gemeente tot {until:day}. De laatste verklaring eindigt uiterlijk {expires:day}.',
+    'Deze sleutel ondertekent voor de gemeente tot {until:day}. Alles verloopt uiterlijk {expires:day}.',
   'note.certificates.foreignKey':
     'Deze server heeft deze sleutel niet. De eigenaar zou namens de gemeente verklaringen kunnen ondertekenen.',
   'note.certificates.foreignAddress':

@@ -1,6 +1,6 @@
 // What a resident's browser keeps: requests, certificates and their keys. Showing one needs nothing else.
 /** @import { Certificate, Wording } from './parts.js' */
-import { clientFor, ownKey, read, refuse, storageKey, write } from '../kit/kit.js';
+import { clientFor, installForOfflineUse, ownKey, read, refuse, storageKey, write } from '../kit/kit.js';
 import { latestKinds } from './parts.js';
 
 /**
@@ -95,6 +95,9 @@ export async function update(entry) {
   const client = await townClient();
   const { outcome, certificate } = await read('CollectCertificate', { request: entry.id }, client);
   const updated = await keep({ ...entry, outcome, certificate: certificate ?? undefined });
+  if (certificate) {
+    installForOfflineUse().catch(() => undefined); // without it the page only needs a connection to open
+  }
   if (certificate?.line.standing !== 'VOUCHED') {
     return updated;
   }

@@ -20,4 +20,5 @@ import '../overview/texts.js';
 import '../suppliers/texts.js';
 import '../care/texts.js';
 import '../certificates/texts.js';
+import '../certificates/sentences.js';
 import '../schemes/sentences.js';

@@ -1,0 +1,40 @@
+// Shows an approver all that a definition says, from the bytes of the call. A label can lie about its age, so both stand there.
+/** @import { Field, Wording } from './parts.js' */
+import { DURATION } from '../../js/client/scalars.js';
+import { el, lines } from '../kit/kit.js';
+import { defineCallSentences } from '../kit/oversight.js';
+import { worded } from './parts.js';
+import { t } from './texts.js';
+
+const MILLIS_IN_A_DAY = 86_400_000;
+
+/** @param {Wording} wording */
+function inBothLanguages({ nl, en }) {
+  return `${nl} / ${en}`;
+}
+
+/**
+ * A field's type in words.
+ * @param {Field} field
+ * @param {Field[]} fields all of its kind
+ * @returns {string}
+ */
+export function describeType({ type, identifies, age }, fields) {
+  if (age) {
+    const date = fields.find(({ name }) => name === age.field);
+    return t('kinds.derived', { years: age.years, date: date ? worded(date.label) : age.field });
+  }
+  return identifies ? t('kinds.identifying', { type: t(`type.${type}`) }) : t(`type.${type}`);
+}
+
+/** @param {{definition: {title: Wording, longest: string, fields: Field[]}}} call */
+function describeDefinition({ definition: { title, longest, fields } }) {
+  const days = Math.ceil(Number(DURATION.toNumber(longest)) / MILLIS_IN_A_DAY);
+  const described = fields.map((field) => [
+    inBothLanguages(field.label),
+    el('small.soft', describeType(field, fields)),
+  ]);
+  return el('div', el('p', t('kinds.defines', { title: inBothLanguages(title), days })), lines(described));
+}
+
+defineCallSentences({ 'certificates.Define': describeDefinition });
