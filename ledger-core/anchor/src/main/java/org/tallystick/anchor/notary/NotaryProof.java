@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.tallystick.anchor.AnchoredProof;
+import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -158,6 +160,17 @@ public final class NotaryProof {
     }
 
     /**
+     * The same with the earliest anchor that covers it, or with the renewals of the one that it has. Blocks on the node's disk.
+     *
+     * @throws LedgerException when the node has no such anchor, or not yet; {@link AnchoredProof#findAnchor} tells these apart
+     * @throws MalformedException when the ledger's proof is missing or cannot be read
+     */
+    public NotaryProof withAnchorFrom(Ledger ledger) throws MalformedException {
+        AnchoredProof parts = AnchoredProof.read(ledgerProof);
+        return withLedgerProof(parts.with(parts.findAnchor(ledger).orElseThrow()).toBytes());
+    }
+
+    /**
      * A proof for some of the files. Of the others it has only salted hashes, whose number suggests how many there are.
      *
      * @throws IllegalArgumentException unless these are one or more of {@link #files}
@@ -184,13 +197,19 @@ public final class NotaryProof {
         if (ledgerProof.size() == 0) {
             return new NotaryVerdict.Unproven(Reason.UNREADABLE, "it is unfinished, and has no proof of the ledger");
         }
-        VerificationResult result = client.verify(ledgerProof);
+        AnchoredProof parts;
+        try {
+            parts = AnchoredProof.read(ledgerProof);
+        } catch (MalformedException e) {
+            return new NotaryVerdict.Unproven(Reason.UNREADABLE, "its anchor cannot be read: " + e.getMessage());
+        }
+        VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
             return new NotaryVerdict.Unproven(rejected.reason(), rejected.message());
         }
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
         return entryIn(verified)
-                .<NotaryVerdict>map(entry -> new NotaryVerdict.Proven(key, entry, files(), verified))
+                .<NotaryVerdict>map(entry -> new NotaryVerdict.Proven(key, entry, files(), verified, parts.evidence()))
                 .orElseGet(() -> new NotaryVerdict.Unproven(
                         Reason.BAD_CLAIM,
                         "the ledger's proof has no entry for these files: they were never recorded, or a name, hash,"

@@ -2,6 +2,8 @@ package org.tallystick.anchor.notary;
 
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence;
+import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.contracts.notary.Notary.Notarization;
 import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.model.SafeText;
@@ -17,8 +19,9 @@ public sealed interface NotaryVerdict {
      * @param entry the time, and the earlier version
      * @param files those that the proof shows; the root may cover more
      * @param ledger who attests it
+     * @param anchor as the file has it, <b>not verified</b>: give it with {@code ledger} to an {@link AnchorVerifier}
      */
-    record Proven(SignedRoot key, Notarization entry, List<NotarizedFile> files, VerificationResult.Verified ledger)
+    record Proven(SignedRoot key, Notarization entry, List<NotarizedFile> files, VerificationResult.Verified ledger, Optional<AnchorEvidence> anchor)
             implements NotaryVerdict {
         /** Copies the list. */
         public Proven {

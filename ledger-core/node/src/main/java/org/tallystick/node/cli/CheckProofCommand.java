@@ -15,6 +15,9 @@ import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.HistoryHead;
+import org.tallystick.anchor.AnchorEvidence;
+import org.tallystick.anchor.notary.NotaryProof;
+import org.tallystick.anchor.notary.NotaryVerdict;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
@@ -43,10 +46,10 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:everything that the file says is proven, and it shows no failure",
-            "1:the file is rejected, with the reason",
+            "1:the file is rejected, with the reason, or a document is not in it",
             "2:the command line is wrong",
             "3:a file cannot be read, or the ledger's engine is not known here",
-            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete",
+            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete, or no document was named",
             "5:the proof is valid, but none of the witnesses that you named confirms it",
             "6:the proof is valid, but does not show that the ledger extends the older anchor"
         })
@@ -60,6 +63,9 @@ final class CheckProofCommand {
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
     private Path file;
+
+    @Parameters(index = "1..*", paramLabel = "DOCUMENT", description = "Files to compare with a notary's proof.")
+    private List<Path> documents = new ArrayList<>();
 
     @Option(
             names = "--genesis",
@@ -130,41 +136,89 @@ final class CheckProofCommand {
                         + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
         Checkpoint trusted = trusted(genesis);
         LightClient client = LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
+        Bytes content = read(file);
+        try {
+            return NotaryProof.isOne(content) || !documents.isEmpty()
+                    ? checkNotarized(program, genesis, client, content)
+                    : checkOfLedger(program, genesis, client, content);
+        } catch (ProvesNothing refusal) {
+            return refuse(program, refusal.reason, refusal.getMessage());
+        }
+    }
+
+    private int checkOfLedger(Tallystick program, Genesis genesis, LightClient client, Bytes content)
+            throws IOException, ProvesNothing {
         AnchoredProof parts;
         try {
-            parts = AnchoredProof.read(read(file));
+            parts = AnchoredProof.read(content);
         } catch (MalformedException e) {
-            return refuse(program, BAD_ANCHOR, e.getMessage());
+            throw new ProvesNothing(BAD_ANCHOR, e.getMessage());
         }
         VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
-            return refuse(program, rejected.reason().name(), rejected.message());
+            throw new ProvesNothing(rejected.reason().name(), rejected.message());
         }
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
-        Optional<AnchorVerdict> anchor = witnesses.verify(verified, parts.evidence());
-        if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
-            return refuse(program, BAD_ANCHOR, rejected.message());
-        }
+        Optional<AnchorVerdict> anchor = verifyAnchor(verified, parts.evidence());
 
         ProofSchemas schemas = new ProofSchemas(genesis);
         Optional<String> warning = addSchemasBeside(client, schemas);
-        List<String> report = new ArrayList<>(new ProofReport(genesis, trusted, verified, schemas).lines());
+        List<String> report = new ArrayList<>(new ProofReport(genesis, client.trusted(), verified, schemas).lines());
         warning.ifPresent(report::add);
-        return conclude(program, verified, anchor, report);
+        return conclude(program, verified, ProofVerdict.of(verified), anchor, report);
+    }
+
+    /** With documents the file must be a notary's: a valid proof of something else must not pass for theirs. */
+    private int checkNotarized(Tallystick program, Genesis genesis, LightClient client, Bytes content)
+            throws IOException, ProvesNothing {
+        NotaryVerdict verdict = NotaryProof.verify(content, client);
+        if (verdict instanceof NotaryVerdict.Unproven unproven) {
+            boolean isTooOld = unproven.reason() == VerificationResult.Reason.NOT_FROM_HERE;
+            String advice = isTooOld ? "; its owner gets a newer one with notary-proof --prove-again" : "";
+            throw new ProvesNothing(unproven.reason().name(), unproven.message() + advice);
+        }
+        NotaryVerdict.Proven proven = (NotaryVerdict.Proven) verdict;
+        Optional<AnchorVerdict> anchor = verifyAnchor(proven.ledger(), proven.anchor());
+
+        NotaryReport notary = new NotaryReport(proven, NotaryCommands.hash(documents));
+        ProofReport ofLedger = new ProofReport(genesis, client.trusted(), proven.ledger(), new ProofSchemas(genesis));
+        List<String> report = new ArrayList<>(ofLedger.linesAbout(notary.lines()));
+        return conclude(program, proven.ledger(), notary.verdict(), anchor, report);
+    }
+
+    private Optional<AnchorVerdict> verifyAnchor(VerificationResult.Verified verified, Optional<AnchorEvidence> evidence)
+            throws IOException, ProvesNothing {
+        Optional<AnchorVerdict> anchor = witnesses.verify(verified, evidence);
+        if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
+            throw new ProvesNothing(BAD_ANCHOR, rejected.message());
+        }
+        return anchor;
+    }
+
+    /** Ends the check of a file that proves nothing. */
+    private static final class ProvesNothing extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final String reason;
+
+        ProvesNothing(String reason, String message) {
+            super(message);
+            this.reason = reason;
+        }
     }
 
     /** Prints the report on a valid proof, with what the anchors add to it, and the verdict. */
     private int conclude(
             Tallystick program,
             VerificationResult.Verified verified,
+            ProofVerdict ofFacts,
             Optional<AnchorVerdict> anchor,
             List<String> report)
             throws IOException {
         anchor.ifPresent(present -> report.addAll(present.lines()));
         Optional<Instant> existedBy = anchor.filter(AnchorVerdict.Witnessed.class::isInstance)
                 .map(witnessed -> ((AnchorVerdict.Witnessed) witnessed).existedBy());
-        ProofVerdict verdict = ProofVerdict.of(verified)
-                .provided(existedBy.isPresent() || !witnesses.areGiven(), ProofVerdict.NOT_WITNESSED);
+        ProofVerdict verdict = ofFacts.provided(existedBy.isPresent() || !witnesses.areGiven(), ProofVerdict.NOT_WITNESSED);
         boolean isOfSameHistory = true;
         if (olderAnchorFile != null) {
             HistoryHead older = AnchorCommands.historyIn(olderAnchorFile);

@@ -17,6 +17,8 @@ import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.node.cli.Tallystick.Remote;
@@ -39,8 +41,7 @@ final class NotaryAtNode implements Remote {
     enum Step {
         ACCOUNT,
         RECORD,
-        PROVE,
-        ANCHOR
+        PROVE
     }
 
     @CommandLine.Mixin
@@ -57,9 +58,6 @@ final class NotaryAtNode implements Remote {
 
     @Option(names = "--follows", description = "The earlier root.")
     private Optional<Hash> follows = Optional.empty();
-
-    @Option(names = "--proof", description = "The ledger's proof that gets an anchor.")
-    private String proof;
 
     private final ContractCodec codec = new Notary().codec();
 
@@ -85,12 +83,6 @@ final class NotaryAtNode implements Remote {
             return Bytes.fromHex(ask(Step.PROVE, options(key)));
         }
 
-        NotaryProof withAnchor(NotaryProof plain) throws IOException, InterruptedException, MalformedException {
-            String answer =
-                    ask(Step.ANCHOR, List.of("--proof=" + plain.ledgerProof().toHex()));
-            return plain.withLedgerProof(Bytes.fromHex(answer));
-        }
-
         private static List<String> options(SignedRoot key) {
             List<String> options =
                     new ArrayList<>(List.of("--root=" + key.root().toHex()));
@@ -111,24 +103,24 @@ final class NotaryAtNode implements Remote {
 
     @Override
     public Reply run(RunningNode node) throws MalformedException {
-        if (!node.ledger().state().schemas().containsKey(codec.id().name())) {
-            throw Exit.CONTRACTS.because("this ledger has no notary; a governor releases it with: tallystick propose"
-                    + " release " + jarOfContracts() + " --only Notary");
+        if (!isInForce(node)) {
+            throw Exit.CONTRACTS.because("this ledger has no notary; a governor adds it with tallystick propose notary");
         }
         Bytes answer = switch (step) {
             case ACCOUNT -> signing.at(node).id().hash().toBytes();
             case RECORD -> record(node);
             case PROVE -> prove(node.ledger());
-            case ANCHOR -> Bytes.fromHex(proof);
         };
         return Reply.ok(answer.toHex()).with(ANSWER, answer.toHex());
     }
 
-    private static String jarOfContracts() {
-        return Optional.ofNullable(Notary.class.getProtectionDomain().getCodeSource())
-                .map(source -> source.getLocation().getPath())
-                .filter(path -> path.endsWith(".jar"))
-                .orElse("tallystick-contracts.jar");
+    /** The code of the contract, unless a version of it is in force. */
+    static Optional<ContractCode> missingCode(RunningNode node) {
+        return isInForce(node) ? Optional.empty() : Optional.of(CodePackager.of(new Notary()));
+    }
+
+    private static boolean isInForce(RunningNode node) {
+        return node.ledger().state().schemas().containsKey(new Notary().id().name());
     }
 
     private Bytes record(RunningNode node) throws MalformedException {

@@ -141,7 +141,7 @@ final class NotaryCommands {
             name = "notary-proof",
             description = {
                 "Make a new proof from one that notarize wrote.",
-                "It can show fewer files, have an anchor, or be attested by the present validators."
+                "It can show fewer files, or be attested by the present validators."
             })
     static final class Derive implements Local {
         @Parameters(index = "0", paramLabel = "PROOF", description = "The proof that you have.")
@@ -156,9 +156,6 @@ final class NotaryCommands {
                 description = "Show only the file of this name. Repeatable. Needs no node.")
         private List<String> names = new ArrayList<>();
 
-        @Option(names = "--anchor", description = "Add the earliest anchor that covers the proof.")
-        private boolean addsAnchor;
-
         @Option(
                 names = "--prove-again",
                 description = "Have the present validators attest it, for a reader with a later checkpoint.")
@@ -166,8 +163,8 @@ final class NotaryCommands {
 
         @Override
         public Reply run(Tallystick program) throws Exception {
-            if (names.isEmpty() && !addsAnchor && !provesAgain) {
-                throw Exit.USAGE.because("give --only, --anchor or --prove-again");
+            if (names.isEmpty() && !provesAgain) {
+                throw Exit.USAGE.because("give --only or --prove-again");
             }
             NotaryProof proof = read(from);
             NotaryAtNode.Remotely node = new NotaryAtNode.Remotely(program, List.of());
@@ -176,9 +173,6 @@ final class NotaryCommands {
             }
             if (provesAgain) {
                 proof = proof.withLedgerProof(node.prove(proof.key()));
-            }
-            if (addsAnchor) {
-                proof = node.withAnchor(proof);
             }
             create(to, proof);
             return Reply.ok(to + " has the proof for " + count(proof) + ".").with("file", to);

@@ -15,34 +15,13 @@ import org.tallystick.model.SafeText;
  * @param given the files that the reader has named
  */
 record NotaryReport(NotaryVerdict.Proven proven, List<NotarizedFile> given) {
-    /** The last line of the report. Only a file that was compared gives the exit code 0. */
-    enum Conclusion {
-        EXISTED(0),
-        DIFFERS(1),
-        NOT_COMPARED(4);
-
-        final int exitCode;
-
-        Conclusion(int exitCode) {
-            this.exitCode = exitCode;
-        }
-    }
-
-    Conclusion conclusion() {
+    /** Only files that were compared give a success. */
+    ProofVerdict verdict() {
         if (given.isEmpty()) {
-            return Conclusion.NOT_COMPARED;
+            return ProofVerdict.NOT_COMPARED;
         }
-        return given.stream().allMatch(file -> proven.find(file).isPresent()) ? Conclusion.EXISTED : Conclusion.DIFFERS;
-    }
-
-    String lastLine() {
-        return switch (conclusion()) {
-            case EXISTED ->
-                "Verdict: each file that you named EXISTED at " + proven.entry().time() + ", and is unchanged.";
-            case DIFFERS -> "Verdict: a file that you named is NOT PROVEN.";
-            case NOT_COMPARED ->
-                "Verdict: the proof is valid, but NO FILE WAS COMPARED; name the files after the proof.";
-        };
+        boolean areAllFound = given.stream().allMatch(file -> proven.find(file).isPresent());
+        return areAllFound ? ProofVerdict.EXISTED : ProofVerdict.FILE_DIFFERS;
     }
 
     List<String> lines() {

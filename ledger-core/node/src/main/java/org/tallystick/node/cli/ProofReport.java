@@ -49,14 +49,30 @@ final class ProofReport {
 
     List<String> lines() {
         Proof proof = verified.proof();
-        lines.add("Proven, on the ledger " + SafeText.quote(genesis.network()) + " ("
-                + verified.checkpoint().chainId() + "):");
-        block(proof.subject(), verified.subject());
+        heading();
         Optional<ErasureReceipt> receipt = ErasureReceipts.in(verified);
         receipt.ifPresent(this::erasure);
         proof.claims().stream()
                 .filter(claim -> receipt.isEmpty() || !(claim instanceof Claim.Held)) // the receipt tells those
                 .forEach(this::claim);
+        return withAttestation();
+    }
+
+    /** The same with other sentences in place of the claims. */
+    List<String> linesAbout(List<String> facts) {
+        heading();
+        facts.forEach(fact -> lines.add("- " + fact));
+        return withAttestation();
+    }
+
+    private void heading() {
+        lines.add("Proven, on the ledger " + SafeText.quote(genesis.network()) + " ("
+                + verified.checkpoint().chainId() + "):");
+        block(verified.proof().subject(), verified.subject());
+    }
+
+    private List<String> withAttestation() {
+        Proof proof = verified.proof();
         BlockHeader attested = proof.attested();
         if (proof.ancestor().isPresent()) {
             lines.add("- That block lies below block " + attested.height() + ", " + verified.attested() + ", of "

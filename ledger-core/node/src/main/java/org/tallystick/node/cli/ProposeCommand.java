@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "  delay TIME                         of decisions, such as 0s, 90m or 48h",
             "  mandate [PART]                     what this node's application needs",
             "  anchoring                          what this node needs to make anchors",
+            "  notary                             the contract that notarize needs",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -116,11 +117,7 @@ final class ProposeCommand implements Remote {
             if (!isRelease(words)) {
                 others.addAll(calls(node, words));
             }
-            if (words.equals(List.of("anchoring"))) {
-                AnchoringCommand.missingCode(node)
-                        .filter(missing -> !code.contains(missing))
-                        .ifPresent(code::add);
-            }
+            missingCode(node, words).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }
         ReleasePlan plan = ReleasePlan.of(node, code);
         Reply reply;
@@ -132,6 +129,14 @@ final class ProposeCommand implements Remote {
         return new Reply(reply.exit(), plan.unchangedInWords() + reply.text(), reply.json())
                 .with("releases", ReleasePlan.json(plan.reviews()))
                 .with("unchanged", plan.unchangedAsJson());
+    }
+
+    /** The contract of this program that a change needs, unless a version of it is in force. */
+    private static Optional<ContractCode> missingCode(RunningNode node, List<String> words) {
+        if (words.equals(List.of("anchoring"))) {
+            return AnchoringCommand.missingCode(node);
+        }
+        return words.equals(List.of("notary")) ? NotaryAtNode.missingCode(node) : Optional.empty();
     }
 
     /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
@@ -203,6 +208,7 @@ final class ProposeCommand implements Remote {
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
             case "anchoring 0" -> AnchoringCommand.mandate(node);
+            case "notary 0" -> List.of();
             case "mandate 0" -> MandateParts.whole(mandate(node));
             case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
             // Every change ends the epoch, even one that sets the parameters that are in force.
