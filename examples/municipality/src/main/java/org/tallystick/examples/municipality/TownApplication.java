@@ -129,7 +129,7 @@ public final class TownApplication extends Application {
     @Override
     protected List<Option> ownOptions() {
         return Stream.of(
-                        List.of(TownSubject.OPTION, TrialPlace.OPTION, CertificatesPart.KEYS),
+                        List.of(TownSubject.OPTION, TrialPlace.OPTION, CertificatesPart.KEYS, NotaryPart.AUTHORITIES),
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,

@@ -167,7 +167,8 @@ public final class NotaryProof {
      */
     public NotaryProof withAnchorFrom(Ledger ledger) throws MalformedException {
         AnchoredProof parts = AnchoredProof.read(ledgerProof);
-        return withLedgerProof(parts.with(parts.findAnchor(ledger).orElseThrow()).toBytes());
+        return withLedgerProof(
+                parts.with(parts.findAnchor(ledger).orElseThrow()).toBytes());
     }
 
     /**

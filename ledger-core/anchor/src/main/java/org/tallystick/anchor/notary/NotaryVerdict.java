@@ -21,7 +21,12 @@ public sealed interface NotaryVerdict {
      * @param ledger who attests it
      * @param anchor as the file has it, <b>not verified</b>: give it with {@code ledger} to an {@link AnchorVerifier}
      */
-    record Proven(SignedRoot key, Notarization entry, List<NotarizedFile> files, VerificationResult.Verified ledger, Optional<AnchorEvidence> anchor)
+    record Proven(
+            SignedRoot key,
+            Notarization entry,
+            List<NotarizedFile> files,
+            VerificationResult.Verified ledger,
+            Optional<AnchorEvidence> anchor)
             implements NotaryVerdict {
         /** Copies the list. */
         public Proven {

@@ -10,12 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorVerdict;
 import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.HistoryHead;
-import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.anchor.notary.NotaryVerdict;
 import org.tallystick.api.GenesisFile;
@@ -186,8 +186,8 @@ final class CheckProofCommand {
         return conclude(program, proven.ledger(), notary.verdict(), anchor, report);
     }
 
-    private Optional<AnchorVerdict> verifyAnchor(VerificationResult.Verified verified, Optional<AnchorEvidence> evidence)
-            throws IOException, ProvesNothing {
+    private Optional<AnchorVerdict> verifyAnchor(
+            VerificationResult.Verified verified, Optional<AnchorEvidence> evidence) throws IOException, ProvesNothing {
         Optional<AnchorVerdict> anchor = witnesses.verify(verified, evidence);
         if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
             throw new ProvesNothing(BAD_ANCHOR, rejected.message());
@@ -218,7 +218,8 @@ final class CheckProofCommand {
         anchor.ifPresent(present -> report.addAll(present.lines()));
         Optional<Instant> existedBy = anchor.filter(AnchorVerdict.Witnessed.class::isInstance)
                 .map(witnessed -> ((AnchorVerdict.Witnessed) witnessed).existedBy());
-        ProofVerdict verdict = ofFacts.provided(existedBy.isPresent() || !witnesses.areGiven(), ProofVerdict.NOT_WITNESSED);
+        ProofVerdict verdict =
+                ofFacts.provided(existedBy.isPresent() || !witnesses.areGiven(), ProofVerdict.NOT_WITNESSED);
         boolean isOfSameHistory = true;
         if (olderAnchorFile != null) {
             HistoryHead older = AnchorCommands.historyIn(olderAnchorFile);

@@ -14,10 +14,10 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contracts.notary.Notary;
 import org.tallystick.contracts.notary.Notary.Ownership;
 import org.tallystick.contracts.notary.Notary.SignedRoot;
+import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.internal.code.CodePackager;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
@@ -104,7 +104,8 @@ final class NotaryAtNode implements Remote {
     @Override
     public Reply run(RunningNode node) throws MalformedException {
         if (!isInForce(node)) {
-            throw Exit.CONTRACTS.because("this ledger has no notary; a governor adds it with tallystick propose notary");
+            throw Exit.CONTRACTS.because(
+                    "this ledger has no notary; a governor adds it with tallystick propose notary");
         }
         Bytes answer = switch (step) {
             case ACCOUNT -> signing.at(node).id().hash().toBytes();

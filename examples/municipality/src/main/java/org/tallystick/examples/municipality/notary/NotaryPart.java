@@ -2,8 +2,15 @@ package org.tallystick.examples.municipality.notary;
 
 import static org.tallystick.application.Operation.require;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
@@ -21,6 +28,8 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Values;
 
 /**
  * The notary: the service relays roots for any visitor, and hands out the ledger's proofs. It sees no name, hash or salt of a
@@ -29,6 +38,16 @@ import org.tallystick.model.Hash;
 public final class NotaryPart {
     /** The most roots that the service sends in a day. */
     static final int ROOTS_A_DAY = 2_000;
+
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+
+    /** The authorities that the page trusts unless its reader names others. */
+    public static final Option AUTHORITIES = new Option(
+            "notary.authorities", "", "A PEM file with the root certificates of the time-stamping authorities");
+
+    /** Asks for the content of {@link #AUTHORITIES}; empty without the setting. */
+    public record NotaryAuthorities() implements Operation.Read<String> {}
 
     /** Records a root without a signer. Harmless to repeat. */
     public record RecordRoot(Hash root) implements Operation.Write<Notarization> {}
@@ -59,7 +78,27 @@ public final class NotaryPart {
         application.write(RecordRoot.class, Access.ANYONE, part::record);
         application.write(RecordSignedRoot.class, Access.ANYONE, part::recordSigned);
         application.read(ProveRoot.class, Access.ANYONE, (asked, request) -> part.prove(asked));
+        String authorities = authorities(application.setup().values());
+        application.read(NotaryAuthorities.class, Access.of(caller -> true), (asked, request) -> authorities);
         application.warnings(part::warnings);
+    }
+
+    private static String authorities(Values values) {
+        if (values.text(AUTHORITIES.key()).isEmpty()) {
+            return "";
+        }
+        try {
+            // Every visitor gets this text, and a PEM file can have a private key too.
+            String certificates = CERTIFICATE
+                    .matcher(Files.readString(values.path(AUTHORITIES.key()), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(MatchResult::group)
+                    .collect(Collectors.joining("\n"));
+            WitnessTrust.NONE.withAuthorities(certificates); // throws without a certificate, or for a damaged one
+            return certificates;
+        } catch (IOException | IllegalArgumentException e) {
+            throw values.wrong(AUTHORITIES.key(), "it must be a file with certificates in PEM: " + e.getMessage());
+        }
     }
 
     private Notarization record(RecordRoot asked, Clerk clerk) {

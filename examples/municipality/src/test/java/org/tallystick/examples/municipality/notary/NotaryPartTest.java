@@ -1,13 +1,20 @@
 package org.tallystick.examples.municipality.notary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.tallystick.examples.municipality.BenchTown.assertRefused;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.anchor.MadeUpAuthority;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.application.Mandate;
 import org.tallystick.application.Operation;
@@ -18,11 +25,13 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.bench.BenchKit;
 import org.tallystick.examples.municipality.bench.BenchLedger;
 import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.notary.NotaryPart.NotaryAuthorities;
 import org.tallystick.examples.municipality.notary.NotaryPart.ProveRoot;
 import org.tallystick.examples.municipality.notary.NotaryPart.RecordRoot;
 import org.tallystick.examples.municipality.notary.NotaryPart.RecordSignedRoot;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.node.SettingException;
 import org.tallystick.testkit.ContractBench;
 
 class NotaryPartTest {
@@ -31,15 +40,15 @@ class NotaryPartTest {
     private final BenchLedger ledger = new BenchLedger();
     private final ContractBench bench = ledger.bench();
     private final BenchKit kit = new BenchKit(ledger);
-    private final BenchService service = new BenchService(kit);
+    private final BenchService service = new BenchService(kit, Map.of(NotaryPart.AUTHORITIES.key(), ""));
+    private final Organisation town = new Organisation(kit, "Kerfstede", URI.create("http://127.0.0.1/app/"));
     private final AccountId owner = bench.account("owner");
     private final AccountId stranger = bench.account("stranger");
 
     @BeforeEach
     void install() {
         ledger.decide(new Mandate(BenchKit.TOWN, kit.service(), bench.holders(BenchKit.TOWN)).calls());
-        NotaryPart.install(
-                new Organisation(kit, "Kerfstede", URI.create("http://127.0.0.1/app/")), service, ROOTS_A_DAY);
+        NotaryPart.install(town, service, ROOTS_A_DAY);
     }
 
     private static Hash root(long value) {
@@ -102,5 +111,21 @@ class NotaryPartTest {
 
         assertThat(visit(new ProveRoot(root(1), Optional.empty())).size()).isPositive();
         assertRefused("NotNotarized", () -> visit(new ProveRoot(root(1), Optional.of(owner))));
+    }
+
+    @Test
+    void visitorsGetOnlyTheCertificatesOfTheFileOfAuthorities(@TempDir Path directory) throws IOException {
+        String root = new MadeUpAuthority("Stamp Office", "seed", bench::now, Duration.ofDays(90)).rootPem();
+        Path file = Files.writeString(directory.resolve("roots.pem"), root + "the passphrase is secret\n");
+        Map<String, String> options = Map.of(NotaryPart.AUTHORITIES.key(), file.toString());
+        BenchService trusting = new BenchService(kit, options);
+
+        NotaryPart.install(town, trusting);
+
+        assertThat(trusting.call(stranger, new NotaryAuthorities())).isEqualTo(root.strip());
+        assertThat(visit(new NotaryAuthorities())).isEmpty();
+        Files.writeString(file, "no certificate");
+        assertThatExceptionOfType(SettingException.class)
+                .isThrownBy(() -> NotaryPart.install(town, new BenchService(kit, options)));
     }
 }

@@ -28,8 +28,11 @@ function receiptSentence({ status, kind, witness = '', time: stamped = '', valid
   return el('p', sentence, ' ', el('small', { lang: 'en' }, `(${reason})`));
 }
 
-/** @param {Anchor} anchor */
-export function anchorNote({ size, existedBy, receipts }) {
+/**
+ * @param {Anchor} anchor
+ * @param {boolean} [linksToTrust] false on a page that lacks that screen
+ */
+export function anchorNote({ size, existedBy, receipts }, linksToTrust = true) {
   const earliest = receipts.find((receipt) => receipt.status === 'CONFIRMED' && receipt.time === existedBy);
   const headline = existedBy
     ? phrase('anchor.existedBy', { time: time(existedBy), witness: quotedNames([earliest?.witness ?? '']) })
@@ -39,7 +42,7 @@ export function anchorNote({ size, existedBy, receipts }) {
     el('strong', headline),
     el('p', phrase('anchor.size', { size: number(size) })),
     receipts.map(receiptSentence),
-    el('p', el('small', link('trust', t('trust.authorities')))),
+    linksToTrust && el('p', el('small', link('trust', t('trust.authorities')))),
   );
 }
 

@@ -1,0 +1,66 @@
+// What a notary's proof proves. It needs no service, and trusts only what the caller gives it.
+/** @import { Genesis, Proof, Trust } from '../../tallystick.js' */
+/** @import { NotarizedFile, NotaryProof } from './proof-file.js' */
+import { ByteReader, U64, join, utf8 } from '../../js/client/bytes.js';
+import { checkProven } from '../../js/client/errors.js';
+import { toHex, verifyProof } from '../../tallystick.js';
+import { filesIn } from './proof-file.js';
+
+/**
+ * As `Notary.Notarization`.
+ * @typedef {object} Entry
+ * @property {number} time in Unix milliseconds
+ * @property {number} height
+ * @property {number} version
+ * @property {string | null} follows the root of the earlier version
+ */
+
+/** @typedef {{proof: NotaryProof, entry: Entry, files: NotarizedFile[], ledger: Proof}} Proven */
+
+// A released record never changes, so a saved page reads entries without a schema: also where the genesis has none.
+const CONTRACT = 'notary';
+const TABLE_OF_ENTRIES = 1;
+const RECORD_NAME = join(utf8('Notarization'), 0);
+const LONG_OFFSET = 1n << 63n;
+
+/**
+ * @param {ByteReader} input
+ * @returns {Entry}
+ */
+function readEntry(input) {
+  const long = () => Number(input.bigUint(U64) - LONG_OFFSET);
+  input.expect('name of an entry', RECORD_NAME);
+  return { time: long(), height: long(), version: long(), follows: input.flag() ? input.hash() : null };
+}
+
+/**
+ * @param {NotaryProof} proof
+ * @param {Genesis} genesis
+ * @param {Trust} [trust]
+ * @returns {Promise<Proven>}
+ * @throws {LedgerError} as `verifyProof` does; BAD_PROOF also if the ledger's proof does not have these files
+ */
+export async function verifyNotarized(proof, genesis, trust) {
+  const ledger = await verifyProof(genesis, proof.ledgerProof, trust);
+  const key = toHex(join(TABLE_OF_ENTRIES, proof.root, proof.signer ? [1, proof.signer] : 0));
+  const value = ledger.values.find((claim) => claim.space === CONTRACT && claim.key === key)?.value;
+  checkProven(value, "the ledger's proof has no entry for these files");
+  return { proof, entry: ByteReader.whole(value, readEntry), files: filesIn(proof.tree), ledger };
+}
+
+/**
+ * Compares by content, so a file may have been renamed.
+ * @param {NotarizedFile[]} proven
+ * @param {NotarizedFile[]} given
+ * @returns {{name: string, provenAs: string | null}[]} for each given file its name in the proof; null if a byte differs
+ */
+export function compareFiles(proven, given) {
+  /** @param {NotarizedFile} file */
+  const content = (file) => `${file.size} ${file.digest}`;
+  const nameByContent = new Map(proven.map((file) => [content(file), file.name]));
+  const named = new Set(proven.map((file) => `${content(file)} ${file.name}`));
+  return given.map((file) => ({
+    name: file.name,
+    provenAs: named.has(`${content(file)} ${file.name}`) ? file.name : (nameByContent.get(content(file)) ?? null),
+  }));
+}
