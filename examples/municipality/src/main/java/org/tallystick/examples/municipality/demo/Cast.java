@@ -26,7 +26,7 @@ public record Cast(List<CastMember> members) {
 
     private static final CastMember TOWN = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR);
     private static final CastMember TOWN_WITH_BENEFITS =
-            TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS).with(PAPERS, Town.OFFICER, List.of());
+            TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS).withPapers(List.of());
     private static final CastMember AUDITOR = CastMember.plain(MadeUpTown.AUDITOR, "Kerfstede", MadeUpTown.NEIGHBOUR)
             .with(BENEFITS, Town.AUDITOR, List.of(MadeUpTown.AUDITOR_NAME));
     private static final CastMember NEIGHBOUR = CastMember.plain(MadeUpTown.NEIGHBOUR, "Lindewaard", MadeUpTown.TOWN);
@@ -89,6 +89,11 @@ public record Cast(List<CastMember> members) {
             return with(CARE, CarePart.OFFICE, List.of(names[0], names[4]))
                     .with(CARE, CarePart.CARER, List.of(names[1], names[2]))
                     .with(CARE, CarePart.MIDWIFE, List.of(names[3]));
+        }
+
+        /** The same with papers, and with the names of officers that it does not have yet. */
+        public CastMember withPapers(List<String> officers) {
+            return with(PAPERS, Town.OFFICER, officers);
         }
 
         /** The same as one who pays for care, which takes no further staff. */

@@ -27,6 +27,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Town;
@@ -34,6 +35,7 @@ import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
@@ -152,6 +154,11 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Does what is still to do of the founding, starts all nodes, and returns when they serve. It names each step as it begins. */
     public void open(Consumer<String> progress) {
+        openWithout(List.of(), progress);
+    }
+
+    /** The same, but some members that neither validate nor run the application are left for a later {@link #start}. */
+    public void openWithout(List<String> latecomers, Consumer<String> progress) {
         progress.accept("Writing the keys and settings of each organisation");
         cast.ids().parallelStream().forEach(name -> founding.install(name, home(name)));
         finance.connect(this);
@@ -159,8 +166,10 @@ public final class MadeUpTown implements AutoCloseable {
             founding.linkPages(this::home);
         }
         progress.accept("Starting their nodes");
-        cast.ids().parallelStream().forEach(this::start);
-        new Takeover(directory).depositKeys(home(TOWN));
+        cast.ids().parallelStream().filter(name -> !latecomers.contains(name)).forEach(this::start);
+        if (cast.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {
+            new Takeover(directory).depositKeys(home(TOWN));
+        }
         progress.accept("Waiting until they agree");
         cluster.awaitRunning(cast.ids().indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates");
@@ -176,9 +185,43 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Lets also the nodes without an application answer over HTTP. Call it before {@link #open}. */
     public void giveEachAGateway() throws IOException {
-        for (String name : List.of(NEIGHBOUR, FOUNDATION)) {
-            MadeUpNode.set(home(name), Map.of(Setting.GATEWAY_LISTEN.key(), "127.0.0.1:" + cluster.reservePort()));
+        for (String name : cast.ids()) {
+            if (!cast.member(name).hasApplication()) {
+                set(name, Map.of(Setting.GATEWAY_LISTEN.key(), "127.0.0.1:" + cluster.reservePort()));
+            }
         }
+    }
+
+    /** Changes settings of an organisation's node, from its next start on. */
+    public void set(String organisation, Map<String, String> values) throws IOException {
+        MadeUpNode.set(home(organisation), values);
+    }
+
+    /** Starts a member's node, and has the governors put it in the place of a validator, whose node goes on as an observer. */
+    public void replaceValidator(String leaving, String coming) {
+        Validator successor = cluster.validator(cast.ids().indexOf(coming));
+        start(coming);
+        decide(new Change.ReplaceValidator(
+                cluster.validator(cast.ids().indexOf(leaving)).key(), successor));
+        Patience.await(coming + " to validate", () -> {
+            node(coming)
+                    .governance()
+                    .readiness(Duration.ofMinutes(10))
+                    .ifPresent(ready -> ledger().account(governorKey(FOUNDATION))
+                            .call(new GovernanceContract.Ready(ready))
+                            .join());
+            return ledger().config().validators().validators().contains(successor);
+        });
+    }
+
+    /** The organisations whose nodes have been started, and not stopped. */
+    public List<String> running() {
+        return cast.ids().stream().filter(settings::containsKey).toList();
+    }
+
+    /** An organisation's node, if it runs in this JVM. */
+    public Ledger node(String organisation) {
+        return cluster.node(cast.ids().indexOf(organisation));
     }
 
     /** The directory of the whole town. */
@@ -289,7 +332,7 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** The foundation's node, with typed clients for all contracts. */
     public Ledger ledger() {
-        return cluster.node(cast.ids().indexOf(FOUNDATION));
+        return node(FOUNDATION);
     }
 
     /** Returns when the foundation's node and all running applications have every block that one of them has now. */

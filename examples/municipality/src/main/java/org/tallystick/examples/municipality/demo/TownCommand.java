@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
-import org.tallystick.examples.municipality.demo.story.AgreementFigures;
+import org.tallystick.examples.municipality.demo.story.StoryFigures;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
 import org.tallystick.examples.municipality.demo.story.SchoolYear;
@@ -101,7 +101,7 @@ public final class TownCommand implements Callable<Integer> {
         logTo(home.resolve(LOG));
         System.out.println("Starting the nodes. Their files and logs are in " + home);
         if (story == Story.AGREEMENTS) {
-            AgreementFigures figures = AgreementYear.live(home, RegionPlan.FULL, System.out::println);
+            StoryFigures figures = AgreementYear.live(home, RegionPlan.FULL, System.out::println);
             return report(figures.toJson(), figures.faults());
         } else if (story == Story.SCHOOL) {
             return liveASchoolYear(home);

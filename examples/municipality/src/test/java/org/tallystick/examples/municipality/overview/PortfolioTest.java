@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
-import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.StoryFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
@@ -47,7 +47,7 @@ class PortfolioTest {
         deal.prepare(deal.supplier().teamLead(), deal.hours(3, 7));
 
         for (BenchOrganisation side : List.of(deal.client(), deal.supplier())) {
-            AgreementFigures shown = at(side).agreements().get(0);
+            StoryFigures shown = at(side).agreements().get(0);
             assertThat(shown.figures())
                     .isEqualTo(new AgreementSums(1_000_000, 330_000, 40_000, 30_000, 90_000, 50_000, 0, 670_000));
             assertThat(shown.months())
@@ -76,7 +76,7 @@ class PortfolioTest {
         next.billed(next.hours(2, 20));
 
         assertThat(at(deal.supplier()).agreements())
-                .extracting(AgreementFigures::isTransferred, AgreementFigures::figures)
+                .extracting(StoryFigures::isTransferred, StoryFigures::figures)
                 .containsExactly(tuple(true, new AgreementSums(100_000, 100_000, 0, 0, 100_000, 0, 0, 0)));
         assertThat(at(heir).agreements().get(0).figures())
                 .isEqualTo(new AgreementSums(1_000_000, 200_000, 0, 0, 200_000, 0, 100_000, 700_000));

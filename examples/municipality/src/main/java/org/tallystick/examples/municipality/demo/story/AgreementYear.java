@@ -54,7 +54,7 @@ public final class AgreementYear {
      *
      * @param reader gets a line for each event
      */
-    public static AgreementFigures live(Path directory, RegionPlan plan, Consumer<String> reader) throws IOException {
+    public static StoryFigures live(Path directory, RegionPlan plan, Consumer<String> reader) throws IOException {
         Stopwatch duration = new Stopwatch();
         try (MadeUpTown region = new MadeUpTown(directory, plan.cast(), plan.inProcesses());
                 DeliveredInvoices delivered = new DeliveredInvoices(region)) {
@@ -79,7 +79,7 @@ public final class AgreementYear {
 
             AgreementYear year = new AgreementYear(scene, delivered);
             year.liveFrom(YearMonth.from(first));
-            AgreementFigures figures = year.reckon(first.getYear());
+            StoryFigures figures = year.reckon(first.getYear());
             figures.note("duration_s", duration.seconds());
             return figures;
         }
@@ -204,12 +204,12 @@ public final class AgreementYear {
         scene.log().accept("all is netted and paid");
     }
 
-    private AgreementFigures reckon(int firstYear) throws IOException {
+    private StoryFigures reckon(int firstYear) throws IOException {
         region.catchUp();
         delivered.checkNew();
         Reckoning reckoning = new Reckoning(scene, delivered);
         reckoning.compareBooks(firstYear);
-        AgreementFigures figures = new AgreementFigures();
+        StoryFigures figures = new StoryFigures();
         figures.note("organisations", plan.cast().members().size());
         figures.note("agreements", scene.deals().size());
         reckoning.countStatements(figures, plan.leastStatements());
@@ -238,7 +238,7 @@ public final class AgreementYear {
         return figures;
     }
 
-    private void judgeInvoices(AgreementFigures figures) {
+    private void judgeInvoices(StoryFigures figures) {
         List<ReadInvoice> documents = delivered.all();
         long creditNotes =
                 documents.stream().filter(invoice -> invoice.net() < 0).count();

@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
@@ -54,20 +55,33 @@ final class PersonalDataSearch {
         Ledger ledger = town.ledger();
         long head = ledger.head().height();
         for (long height = 1; height <= head; height++) {
-            FinalBlock block = ledger.chain().block(height).join().orElseThrow();
-            block.block()
-                    .transactions()
-                    .forEach(
-                            transaction -> note("calls", texts.count(TransactionCodec.encodeBody(transaction.body()))));
-            block.receipts().forEach(this::inReceipt);
+            inBlock(ledger.chain().block(height).join().orElseThrow());
         }
-        try (LedgerState.StateScan state = ledger.state().scan()) {
+        inStateAndMetrics(town);
+    }
+
+    /** Its calls, receipts and events. */
+    void inBlock(FinalBlock block) {
+        block.block()
+                .transactions()
+                .forEach(transaction -> note("calls", texts.count(TransactionCodec.encodeBody(transaction.body()))));
+        block.receipts().forEach(this::inReceipt);
+    }
+
+    /** What a stranger or another party gets to see. */
+    void inBytes(String place, Bytes data) {
+        note(place, texts.count(data));
+    }
+
+    /** The present state, and the metrics of each running node. */
+    void inStateAndMetrics(MadeUpTown town) {
+        try (LedgerState.StateScan state = town.ledger().state().scan()) {
             state.forEach(entry -> {
                 note("state", texts.count(entry.key()));
                 entry.value().ifPresent(value -> note("state", texts.count(value)));
             });
         }
-        town.cast().ids().forEach(name -> note("metrics", texts.count(new NodeReader(town, name).get("/metrics"))));
+        town.running().forEach(name -> note("metrics", texts.count(new NodeReader(town, name).get("/metrics"))));
     }
 
     private void inReceipt(Receipt receipt) {

@@ -141,7 +141,7 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
     }
 
     /** Counts on the ledger what has become of the statements. */
-    void countStatements(AgreementFigures figures, int leastStatements) {
+    void countStatements(StoryFigures figures, int leastStatements) {
         List<WorkRow> rows = scene.statements().stream()
                 .map(scene::row)
                 .filter(row -> !row.entry().isCredit())

@@ -17,7 +17,7 @@ class AgreementYearIT {
     @Test
     @Timeout(600)
     void aSmallRegionBillsAWinterToTheCent(@TempDir Path directory) throws IOException {
-        AgreementFigures figures = AgreementYear.live(directory, RegionPlan.SMALL, System.out::println);
+        StoryFigures figures = AgreementYear.live(directory, RegionPlan.SMALL, System.out::println);
 
         assertThat(figures.faults()).as(figures::toJson).isEmpty();
         JsonNode written = JsonMapper.shared().readTree(figures.toJson());

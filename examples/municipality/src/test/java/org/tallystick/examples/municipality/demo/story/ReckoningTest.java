@@ -77,7 +77,7 @@ class ReckoningTest {
 
     @Test
     void onlyUnsoundFiguresAreFaults() {
-        AgreementFigures figures = new AgreementFigures();
+        StoryFigures figures = new StoryFigures();
         figures.mustReach("invoices", 399, 400);
         figures.mustReach("statements", 3_000, 3_000);
         figures.mustBeZero("number_gaps", 1);

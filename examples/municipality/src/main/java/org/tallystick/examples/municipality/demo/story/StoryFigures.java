@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a year of agreements has shown. {@code docs/agreements-story.md} says what each figure means. For one thread. */
-public final class AgreementFigures {
+/** What a story has shown. Its page in {@code docs} says what each figure means. For one thread. */
+public final class StoryFigures {
     private final Map<String, Object> fields = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
 
-    AgreementFigures() {}
+    StoryFigures() {}
 
     /** A figure that may have any value. */
     void note(String name, Object value) {
