@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.contracts.anchors.Anchors;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -123,7 +124,7 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Certificates(), new Notary());
+        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Certificates(), new Notary(), new Anchors());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.api.LedgerBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -81,6 +82,7 @@ public final class MadeUpTown implements AutoCloseable {
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
     private final Map<String, MadeUpOrganisation> organisations = new ConcurrentHashMap<>();
     private final Map<String, ApplicationClient> visitors = new ConcurrentHashMap<>();
+    private volatile Optional<MadeUpAnchoring> anchoring = Optional.empty();
 
     /**
      * A town with {@link Cast#BENEFITS_ONLY}. Starts nothing.
@@ -178,6 +180,7 @@ public final class MadeUpTown implements AutoCloseable {
             founding.giveMandate(ledger(), name, settings.get(name));
         }
         finishTakeover();
+        anchoring.ifPresent(MadeUpAnchoring::giveMandate);
         progress.accept("Waiting for the pages");
         cast.withApplication().parallelStream().forEach(this::awaitServing);
         catchUp();
@@ -190,6 +193,16 @@ public final class MadeUpTown implements AutoCloseable {
                 set(name, Map.of(Setting.GATEWAY_LISTEN.key(), "127.0.0.1:" + cluster.reservePort()));
             }
         }
+    }
+
+    /**
+     * Lets the town's node, which must run in this JVM, anchor the ledger. Call it before {@link #open}.
+     *
+     * @param certificateLife of the made-up authority's certificates, at most two years and a month
+     */
+    public MadeUpAnchoring anchorEvery(Duration interval, Duration certificateLife) {
+        anchoring = Optional.of(new MadeUpAnchoring(this, interval, certificateLife));
+        return anchoring.orElseThrow();
     }
 
     /** Changes settings of an organisation's node, from its next start on. */
@@ -280,7 +293,9 @@ public final class MadeUpTown implements AutoCloseable {
                 cluster.spawn(index, MadeUpNode.command(home(organisation)));
             } else {
                 List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
-                cluster.start(index, unused -> MadeUpNode.builder(node, clock(), typed));
+                LedgerBuilder builder = MadeUpNode.builder(node, clock(), typed);
+                anchoring.filter(any -> organisation.equals(TOWN)).ifPresent(own -> builder.service(own.newService()));
+                cluster.start(index, unused -> builder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the node of " + organisation, e);

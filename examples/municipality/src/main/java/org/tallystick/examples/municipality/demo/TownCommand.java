@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.time.Duration;
+import org.tallystick.examples.municipality.demo.story.PapersDecade;
+import org.tallystick.examples.municipality.demo.story.PapersPlan;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -38,6 +41,9 @@ import picocli.CommandLine.Option;
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
     private static final long PAYMENTS_PER_FAMILY = 30;
+    private static final Duration BETWEEN_ANCHORS = Duration.ofMinutes(1);
+    private static final Duration AUTHORITY_CERTIFICATES = Duration.ofDays(730);
+    private static final String AUTHORITY_FILE = "authority.pem";
 
     @Option(
             names = "--dir",
@@ -49,8 +55,9 @@ public final class TownCommand implements Callable<Integer> {
             names = "--story",
             arity = "0..1",
             fallbackValue = "school",
-            paramLabel = "school|agreements",
-            description = "Lives a school year instead, or a year of agreements and care."
+            paramLabel = "school|agreements|papers",
+            description = "Lives a school year instead, a year of agreements and care, or ten years of certificates,"
+ + " documents and anchors."
                     + " The exit status is 0 if all its figures are sound.")
     private Story story;
 
@@ -59,6 +66,9 @@ public final class TownCommand implements Callable<Integer> {
 
     @Option(names = "--families", paramLabel = "N", description = "Of the school year, 50 to 9,000; by default 2,000.")
     private int families = 2_000;
+
+    @Option(names = "--months", paramLabel = "N", description = "Of the story of papers, 12 to 120; by default 120.")
+    private int months = PapersPlan.FULL.months();
 
     @Option(
             names = "--bank",
@@ -71,7 +81,8 @@ public final class TownCommand implements Callable<Integer> {
 
     private enum Story {
         SCHOOL,
-        AGREEMENTS
+        AGREEMENTS,
+        PAPERS
     }
 
     private TownCommand() {}
@@ -97,17 +108,25 @@ public final class TownCommand implements Callable<Integer> {
             terminal.println(
                     "municipality.sh: a story needs 50 to 9,000 families and a new directory; --json needs --story");
             return 2;
+        } else if (months < 12 || months > PapersPlan.FULL.months()) {
+            terminal.println("municipality.sh: --months takes 12 to 120");
+            return 2;
         }
         logTo(home.resolve(LOG));
         System.out.println("Starting the nodes. Their files and logs are in " + home);
         if (story == Story.AGREEMENTS) {
             StoryFigures figures = AgreementYear.live(home, RegionPlan.FULL, System.out::println);
             return report(figures.toJson(), figures.faults());
+        } else if (story == Story.PAPERS) {
+            StoryFigures figures = PapersDecade.live(home, PapersPlan.ofMonths(months), System.out::println);
+            return report(figures.toJson(), figures.faults());
         } else if (story == Story.SCHOOL) {
             return liveASchoolYear(home);
         }
         Townsfolk.beginInThePast(home);
         try (MadeUpTown town = new MadeUpTown(home, Cast.ALL_SUBJECTS, Set.of())) {
+            MadeUpAnchoring anchoring = town.anchorEvery(BETWEEN_ANCHORS, AUTHORITY_CERTIFICATES);
+            Files.writeString(home.resolve(AUTHORITY_FILE), anchoring.authority().rootPem());
             return serve(town);
         }
     }
@@ -161,12 +180,15 @@ public final class TownCommand implements Callable<Integer> {
     private int serve(MadeUpTown town) throws IOException, InterruptedException {
         Map<String, String> addresses;
         List<Entrance> entrances;
+        List<Entrance> toPapers;
         try (StartReport report = new StartReport()) {
             town.open(report);
             report.accept("Making up people, shops and schemes");
             addresses = new Townsfolk(town).welcome();
             report.accept("Making up agreements, hours and care");
             entrances = new Tradesfolk(town).welcome();
+            report.accept("Making up certificates");
+            toPapers = Applicants.welcome(town);
         }
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
@@ -175,8 +197,10 @@ public final class TownCommand implements Callable<Integer> {
         System.out.println("What one officer prepares, another approves: sign out, and sign in as a colleague.");
         System.out.println("The ledger's page shares its sign-in with the auditor's.");
         System.out.println("\nAgreements that bill themselves, and the care log:\n");
-        entrances.forEach(entrance ->
-                System.out.printf("  %-8s %s%n  %8s %s%n", entrance.role(), entrance.address(), "", entrance.hint()));
+        entrances.forEach(TownCommand::print);
+        System.out.println("\nCertificates, the notary and anchors:\n");
+        toPapers.forEach(TownCommand::print);
+        System.out.println("\nA made-up authority stamps the anchors. To check them, trust " + town.directory().resolve(AUTHORITY_FILE));
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -187,6 +211,10 @@ public final class TownCommand implements Callable<Integer> {
         }
         new CountDownLatch(1).await();
         return 0;
+    }
+
+    private static void print(Entrance entrance) {
+        System.out.printf("  %-8s %s%n  %8s %s%n", entrance.role(), entrance.address(), "", entrance.hint());
     }
 
     private void takeOver(MadeUpTown town) {

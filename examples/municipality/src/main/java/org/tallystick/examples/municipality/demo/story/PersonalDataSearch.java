@@ -20,7 +20,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
@@ -36,7 +35,11 @@ final class PersonalDataSearch {
     private final Map<String, Long> findings = new TreeMap<>();
 
     PersonalDataSearch(Collection<String> personalData) {
-        this.texts = new TextSearch(personalData);
+        this(new TextSearch(personalData));
+    }
+
+    PersonalDataSearch(TextSearch texts) {
+        this.texts = texts;
     }
 
     /** How much has been found so far in each place. */
@@ -66,11 +69,6 @@ final class PersonalDataSearch {
                 .transactions()
                 .forEach(transaction -> note("calls", texts.count(TransactionCodec.encodeBody(transaction.body()))));
         block.receipts().forEach(this::inReceipt);
-    }
-
-    /** What a stranger or another party gets to see. */
-    void inBytes(String place, Bytes data) {
-        note(place, texts.count(data));
     }
 
     /** The present state, and the metrics of each running node. */

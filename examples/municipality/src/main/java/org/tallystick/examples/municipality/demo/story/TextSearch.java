@@ -1,7 +1,6 @@
 package org.tallystick.examples.municipality.demo.story;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -31,12 +30,15 @@ final class TextSearch {
     private final BitSet possible = new BitSet();
 
     TextSearch(Collection<String> texts) {
-        for (String text : Set.copyOf(texts)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            long ending = bytes.getLong(bytes.limit() - Long.BYTES);
-            byEnding.computeIfAbsent(ending, any -> new ArrayList<>()).add(bytes);
-            possible.set(slot(ending));
-        }
+        Set.copyOf(texts).forEach(text -> add(Bytes.utf8(text)));
+    }
+
+    /** Also looks for these bytes from now on. */
+    void add(Bytes sought) {
+        ByteBuffer bytes = ByteBuffer.wrap(sought.toArray());
+        long ending = bytes.getLong(bytes.limit() - Long.BYTES);
+        byEnding.computeIfAbsent(ending, any -> new ArrayList<>()).add(bytes);
+        possible.set(slot(ending));
     }
 
     private static int slot(long window) {

@@ -1,0 +1,69 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.anchor.AnchorService;
+import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.SignedNote;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Hash;
+/** Has the node of a made-up town anchor the ledger with a made-up authority. Safe for use by several threads. */
+public final class MadeUpAnchoring {
+    /** The name of the authority, and of its witness. */
+    public static final String AUTHORITY = "Made-up time-stamp authority";
+
+    /** Stamps are renewed when this percentage of a certificate's life is left. Its successor exists from 50 on. */
+    private static final int RENEWAL_PERCENT = 45;
+
+    private final MadeUpTown town;
+    private final Duration interval;
+    private final Duration certificateLife;
+    private final MadeUpAuthority authority;
+
+    MadeUpAnchoring(MadeUpTown town, Duration interval, Duration certificateLife) {
+        this.town = town;
+        this.interval = interval;
+        this.certificateLife = certificateLife;
+        this.authority = new MadeUpAuthority(AUTHORITY, secret("authority").toHex(), town.clock(), certificateLife);
+    }
+
+    private Hash secret(String use) {
+        return Sha256.hash(town.key(use).sign(new byte[0]));
+    }
+
+    /** The authority, whose root certificate is the same at each start of this town. */
+    public MadeUpAuthority authority() {
+        return authority;
+    }
+
+    /** The keys that sign the checkpoints: Ed25519 and ML-DSA-44. */
+    public List<SignedNote.VerifierKey> verifierKeys() {
+        try (AnchorService unstarted = newService()) {
+            return unstarted.verifierKeys(town.ledger().chainId());
+        }
+    }
+
+    /** For one start of the town's node. */
+    AnchorService newService() {
+        return AnchorService.builder(town.key("anchorer"), town.home(MadeUpTown.TOWN).resolve("anchors"))
+                .witness(authority.witness())
+                .every(interval)
+                .renewBefore(certificateLife.multipliedBy(RENEWAL_PERCENT).dividedBy(100))
+                .poll(Duration.ofMillis(100))
+                .mlDsa(secret("anchorer's ML-DSA key").toArray())
+                .build();
+    }
+
+    /** Has the governors admit the service's account and grant its role, unless they have. */
+    void giveMandate() {
+        if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty())).isEmpty()) {
+            try (AnchorService unstarted = newService()) {
+                town.decide(new MembersContract.AdmitAccount(MadeUpTown.TOWN, unstarted.account()), unstarted.mandate());
+            }
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.tallystick.anchor.AnchorVerifier;
+import org.tallystick.anchor.HistoryHead;
+import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.SignedNote;
+import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.contracts.anchors.Anchors.Anchor;
+import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.demo.MadeUpAnchoring;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.VerificationResult;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.tallystick.anchor.AnchorVerifier.Continuity;
+/** The town's node anchors on its schedule, while the authority fails and lies now and then. For one thread. */
+final class AnchorYears {
+    private static final List<Behaviour> FAULTS = Stream.of(Behaviour.values()).filter(behaviour -> behaviour != Behaviour.HONEST).toList();
+
+    /** Long enough that a renewal is still in time after the longest outage. */
+    private static final int MIN_CERTIFICATE_DAYS = 220;
+
+    private static final Duration REAL_PAUSE = Duration.ofMillis(500);
+    private static final Duration SKIPPED_PAUSE = Duration.ofMinutes(2);
+
+    private final PapersScene scene;
+    private final MadeUpTown town;
+    private final MadeUpAnchoring anchoring;
+
+    /** For some heights, a time at which the story saw that a receipt covers all blocks up to it. */
+    private final TreeMap<Long, Instant> seenWitnessed = new TreeMap<>();
+
+    private Behaviour behaviour = Behaviour.HONEST;
+    private long lastMonthsHead;
+    private int outages;
+    private long blocksInOutages;
+
+    /** Call it before the town opens. */
+    AnchorYears(PapersScene scene) {
+        this.scene = scene;
+        this.town = scene.town();
+        Duration certificateLife = Duration.ofDays(Math.max(MIN_CERTIFICATE_DAYS, scene.plan().days(20)));
+        this.anchoring = town.anchorEvery(Duration.ofDays(1), certificateLife);
+    }
+
+    /** Trusts the authority's root, and asks for both of the town's signatures on a checkpoint. */
+    AnchorVerifier verifier() {
+        return AnchorVerifier.trusting(anchoring.authority().trust()).signedBy(anchoring.verifierKeys());
+    }
+
+    /** The earliest anchor of a block cannot be later than this. */
+    Instant witnessedBy(long height) {
+        return seenWitnessed.ceilingEntry(height).getValue();
+    }
+
+    /** Each tenth of the story ends with an outage of another kind, which in ten years lasts three months. */
+    static Behaviour behaviourIn(int month, PapersPlan plan) {
+        int period = Math.max(3, plan.monthAt(10));
+        int length = Math.max(1, period / 4);
+        return month % period < period - length ? Behaviour.HONEST : FAULTS.get(month / period % FAULTS.size());
+    }
+
+    /** Call it before the clock moves on to a month. */
+    void begin(int month) {
+        Behaviour next = behaviourIn(month, scene.plan());
+        if (next != behaviour && next != Behaviour.HONEST) {
+            outages++;
+            scene.log().accept("the authority is " + next);
+        }
+        behave(next);
+    }
+
+    private void behave(Behaviour next) {
+        behaviour = next;
+        anchoring.authority().behave(next);
+        town.catchUp();
+        lastMonthsHead = town.ledger().head().height();
+    }
+
+    /** Last month's blocks must be witnessed by now; or else health must say why not. The first outage also has a restart. */
+    void end() {
+        if (behaviour == Behaviour.HONEST) {
+            await("a receipt for block " + lastMonthsHead, () -> !town.ledger()
+                    .query(new Anchors.Covering(lastMonthsHead, Optional.empty()))
+                    .join()
+                    .isEmpty());
+            seenWitnessed.put(lastMonthsHead, town.now());
+            await("health without a warning of anchors", () -> !warns());
+            return;
+        }
+        await("a warning in the town's health", this::warns);
+        if (blocksInOutages == 0) {
+            town.start(MadeUpTown.TOWN);
+            town.awaitServing(MadeUpTown.TOWN);
+            scene.log().accept("the town's node is restarted while an anchor waits");
+        }
+        blocksInOutages += town.node(MadeUpTown.TOWN).head().height() - lastMonthsHead;
+    }
+
+    private boolean warns() {
+        return town.node(MadeUpTown.TOWN).health().warningsOf(Health.Notice.class).stream().anyMatch(notice -> notice.suggestion().contains(MadeUpAnchoring.AUTHORITY));
+    }
+
+    /** No operator steps in. The clock only skips the pauses between the service's attempts. */
+    private void await(String what, BooleanSupplier condition) {
+        AtomicLong lastSkip = new AtomicLong(System.nanoTime());
+        Patience.await(what, () -> {
+            if (System.nanoTime() - lastSkip.get() > REAL_PAUSE.toNanos()) {
+                town.advance(SKIPPED_PAUSE);
+                lastSkip.set(System.nanoTime());
+            }
+            return condition.getAsBoolean();
+        });
+    }
+
+    /** Lets two more days pass, so that all is anchored. Then counts and checks what the ledger has. */
+    void close(StoryFigures figures) throws MalformedException {
+        for (int day = 0; day < 2; day++) {
+            behave(Behaviour.HONEST);
+            town.advance(Duration.ofHours(25));
+            town.ledger().account(town.governorKey(MadeUpTown.FOUNDATION)).call(new Certificates.Refresh()).join();
+            end();
+        }
+        Ledger ledger = town.ledger();
+        List<Anchor> anchors = LongStream.rangeClosed(1, lastMonthsHead)
+                .mapToObj(size -> ledger.query(new Anchors.AnchorOf(size)).join())
+                .flatMap(Optional::stream)
+                .toList();
+        long lost = anchors.stream().filter(anchor -> anchor.receipts() == 0).count();
+        figures.mustReach("anchors", anchors.size() - lost, scene.plan().months() / 2);
+        figures.mustBeZero("anchors_lost", lost);
+        figures.mustReach("renewals", checkStamps(ledger), 1);
+        figures.mustReach("outages", outages, 1);
+        figures.mustReach("blocks_in_outages", blocksInOutages, outages);
+        compareHistory(anchors.get(0));
+    }
+
+    /** None of the authority's lies may have reached the ledger. Returns the number of renewals. */
+    private long checkStamps(Ledger ledger) throws MalformedException {
+        long renewals = 0;
+        long count = ledger.query(new Anchors.EntryCount()).join();
+        for (long number = 0; number < count; number++) {
+            Anchors.Entry entry = ledger.query(new Anchors.EntryOf(number)).join().orElseThrow();
+            if (entry.anchor().isEmpty()) {
+                renewals++;
+                continue;
+            }
+            Anchor anchor = ledger.query(new Anchors.AnchorOf(entry.anchor().get())).join().orElseThrow();
+            Hash digest = SignedNote.parse(anchor.note()).digest();
+            WitnessTrust.Finding finding = anchoring.authority().trust().check(entry.stamp().kind(), entry.stamp().evidence(), digest);
+            boolean isTrue = finding instanceof WitnessTrust.Confirmed confirmed
+                    && confirmed.time().isAfter(anchor.at().minus(SKIPPED_PAUSE));
+            scene.verdicts().expect("receipt on the ledger is true", true, isTrue);
+        }
+        return renewals;
+    }
+
+    private void compareHistory(Anchor first) throws MalformedException {
+        HistoryHead then = HistoryHead.parse(SignedNote.parse(first.note()).text());
+        Proof now = town.ledger().prove(ProofRequest.history(then.size())).join().resultOrThrow();
+        HistoryHead other = new HistoryHead(then.chainId(), then.size(), Sha256.hash(then.root().toBytes()));
+        scene.verdicts().expect("present history is proven", true, scene.stranger().verify(now) instanceof VerificationResult.Verified);
+        scene.verdicts().expect("history of the first anchor", Continuity.EXTENDED, AnchorVerifier.compare(then, now));
+        scene.verdicts().expect("anchor of another history", Continuity.DIFFERS, AnchorVerifier.compare(other, now));
+    }
+}

@@ -1,0 +1,57 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.anchor.notary.NotarizedFile;
+import org.tallystick.model.Bytes;
+/** A made-up person who asks for a certificate, and has a document notarized: the same for the same number. */
+record Applicant(int number) {
+    private static final List<String> FIRST = List.of("Noor", "Daniël", "Zoë", "Yusuf", "Anne-Marije", "Mohammed Amine", "Sem");
+    private static final List<String> LAST = List.of("de Vries", "El Idrissi", "Öztürk", "van der Heijden-Kowalska", "Pinas");
+    private static final List<String> STREETS = List.of("Lindelaan", "Molenpad", "Burgemeester van Walsumweg");
+    private static final List<String> BIRTHPLACES = List.of("’s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
+
+    /** Early enough that no time of the story or of a log is a birthday. */
+    private static final LocalDate LAST_BIRTH = LocalDate.of(2019, 12, 31);
+
+    String name() {
+        return FIRST.get(number % FIRST.size()) + " " + LAST.get(number % LAST.size());
+    }
+
+    /** Spread over 55 years, so that some come of age during the story. */
+    LocalDate born() {
+        return LAST_BIRTH.minusDays(number * 7_919L % 20_000);
+    }
+
+    String address() {
+        return street() + " " + (1 + number % 400) + ", 9999 KS Kerfstede";
+    }
+
+    String birthplace() {
+        return BIRTHPLACES.get(number % BIRTHPLACES.size());
+    }
+
+    /** A lease of this person, whose number it has. */
+    NotarizedFile lease() {
+        return NotarizedFile.of("Huurcontract " + number + ".txt", Bytes.utf8(leaseText()));
+    }
+
+    /** The same with another rent. */
+    NotarizedFile alteredLease() {
+        return NotarizedFile.of(lease().name(), Bytes.utf8(leaseText().replace("EUR 750", "EUR 150")));
+    }
+
+    private String leaseText() {
+        return "Huurcontract " + number + ": " + name() + " huurt " + address() + " voor EUR 750.";
+    }
+
+    private String street() {
+        return STREETS.get(number % STREETS.size());
+    }
+
+    /** The texts that must stand nowhere in the clear. Each has at least eight bytes. */
+    Stream<String> personalData() {
+        return Stream.of(name(), born().toString(), street(), birthplace(), "Huurcontract", lease().digest().toHex());
+    }
+}

@@ -1,0 +1,261 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tallystick.certificates.CertificateHolder;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contracts.certificate.CertificateRecords.Field;
+import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
+import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.Bytes;
+import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.Encoder;
+import java.time.temporal.ChronoUnit;
+import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
+/** The town's counter through the years: kinds, issuing, revoking, new keys and a theft. For one thread. */
+final class CertificateYears {
+    private static final String RESIDENCE = "residence";
+    private static final int ON_A_PHONE_EVERY = 10;
+    private static final int SAMPLE_SIZE = 25;
+    private static final int LARGEST_QR_VERSION = 15;
+
+    /** In percent of the story. */
+    private static final int VALIDITY = 30;
+
+    private static final int SIGNING_TERM = 35;
+
+    private final PapersScene scene;
+    private final MadeUpTown town;
+    private final CertificateDesk desk;
+    private final Landlord landlord;
+    private final List<TrackedCertificate> issued = new ArrayList<>();
+    private final Random chance = new Random(1);
+    private KeyThief thief; // null before the theft
+    private int applicantsSoFar;
+    private int revokedSoFar;
+    private AdmittedKey key; // the one that signs; null before open
+    private int qrVersion;
+    private long acceptedForgeries;
+
+    CertificateYears(PapersScene scene) {
+        this.scene = scene;
+        this.town = scene.town();
+        this.desk = new CertificateDesk(town);
+        this.landlord = new Landlord(scene, desk);
+    }
+
+    /** Two officers define both kinds, and admit the first key. */
+    void open() {
+        town.carryOut(CertificateDesk.extractKind(scene.plan().days(VALIDITY)));
+        defineResidence("Verklaring van woonplaats");
+        admitKey();
+    }
+
+    /** Four fields, none of them a short answer. A second call makes a new version. */
+    void defineResidence(String title) {
+        List<Field> fields = new ArrayList<>(CertificateDesk.extractKind(1).fields().subList(0, 3));
+        fields.add(Field.of("birthplace", new Wording("Geboorteplaats", "Place of birth"), ValueType.TEXT));
+        Wording titles = new Wording(title, "Proof of residence");
+        town.carryOut(new DefineCertificateKind(RESIDENCE, titles, fields, scene.plan().days(VALIDITY)));
+    }
+
+    private void admitKey() {
+        desk.admitKey(scene.plan().days(SIGNING_TERM), scene.plan().days(VALIDITY));
+        key = desk.keys().get(0);
+    }
+
+    void replaceKey() {
+        int old = key.number();
+        admitKey();
+        desk.retire(old);
+        scene.log().accept("the issuer's key " + old + " is retired, and key " + key.number() + " signs");
+    }
+
+    /** Issues and revokes what is due. Then the landlord checks those, and some older ones. */
+    void live(int month) throws MalformedException {
+        List<TrackedCertificate> fresh = issue(scene.plan().dueBy(month, scene.plan().certificates()));
+        List<TrackedCertificate> revoked = revoke(scene.plan().dueBy(month, scene.plan().revoked()));
+        landlord.update();
+        landlord.check(fresh);
+        landlord.check(revoked);
+        landlord.checkAsAWallet(revoked);
+        landlord.check(sample(issued));
+        for (TrackedCertificate certificate : fresh) {
+            qrVersion = Math.max(qrVersion, qrVersionOf(certificate));
+        }
+        Instant now = town.now();
+        Optional<TrackedCertificate> onPhone = fresh.stream()
+                .filter(each -> each.phone().isPresent() && each.values().containsKey("adult") && each.isGood(now))
+                .findFirst();
+        if (onPhone.isPresent()) {
+            new Bearers(scene, landlord).play(onPhone.get());
+        }
+    }
+
+    private List<TrackedCertificate> sample(List<TrackedCertificate> all) {
+        return chance.ints(SAMPLE_SIZE, 0, all.size()).mapToObj(all::get).toList();
+    }
+
+    private List<TrackedCertificate> ofPresentKey() {
+        return issued.stream().filter(certificate -> certificate.view().key() == key.number()).toList();
+    }
+
+    /** A thief copies the present key, and forges. The town does not know yet. */
+    void stealKey() {
+        Kind extract = landlord.knowledge().catalogue().kind(1).orElseThrow();
+        thief = new KeyThief(landlord, desk.steal(key.number()), extract);
+        thief.forge(certified(new Applicant(0)).values(), sample(ofPresentKey()), town.now());
+        acceptedForgeries = thief.accepted(town.now());
+        scene.log().accept("key " + key.number() + " is stolen; " + acceptedForgeries + " forged codes pass for now");
+    }
+
+    /** An officer reports the theft, and two admit a new key and vouch for the town's own. Phones then fetch new certificates. */
+    void answerTheft() throws MalformedException {
+        List<TrackedCertificate> honest = ofPresentKey();
+        int stolen = key.number();
+        Bytes before = desk.knowledgeFile();
+        desk.reportStolen(stolen);
+        honest.forEach(TrackedCertificate::loseKey);
+        landlord.update();
+        landlord.check(sample(honest));
+        thief.tryAll(town.now());
+
+        admitKey();
+        desk.vouch(stolen);
+        honest.forEach(certificate -> certificate.vouchIfGood(town.now()));
+        landlord.update();
+        landlord.resistFalseUpdates(before);
+        landlord.check(honest);
+        landlord.checkAsAWallet(sample(honest));
+        thief.tryAll(town.now());
+        int renewed = renewOnPhones(honest);
+        scene.log().accept("the theft is reported; honest paper stays good, and " + renewed + " phones have renewed");
+    }
+
+    private int renewOnPhones(List<TrackedCertificate> honest) {
+        List<TrackedCertificate> vouched = honest.stream()
+                .filter(old -> old.phone().isPresent() && old.expected(CodeForm.PAPER, town.now()) == Status.VALID)
+                .toList();
+        List<TrackedCertificate> renewed = new CopyOnWriteArrayList<>();
+        Lanes.forEach(vouched, old -> {
+            HeldCertificate held = desk.renew(old.phone().orElseThrow());
+            renewed.add(track(old.applicant(), held.certificate(), Optional.of(held)));
+        });
+        vouched.forEach(TrackedCertificate::revoke);
+        issued.addAll(renewed);
+        landlord.update();
+        landlord.check(vouched);
+        landlord.check(renewed);
+        return renewed.size();
+    }
+
+    /** Counts on the ledger, and gives the landlord its last knowledge. */
+    void close(StoryFigures figures) throws MalformedException {
+        landlord.update();
+        landlord.checkAsAWallet(sample(issued));
+        List<AdmittedKey> keys = desk.keys();
+        figures.mustReach("certificates", issued.size(), scene.plan().certificates());
+        figures.mustReach("revoked", keys.stream().mapToLong(AdmittedKey::revoked).sum(), scene.plan().revoked());
+        figures.note("issuer_keys", keys.size());
+        figures.mustReach("stolen_keys", keys.stream().filter(each -> each.stolen().isPresent()).count(), 1);
+        figures.mustReach("vouched", keys.stream().mapToLong(AdmittedKey::vouched).sum(), 1);
+        figures.mustReach("forgeries_before_report", acceptedForgeries, 1);
+        figures.judge("qr_version", qrVersion, qrVersion <= LARGEST_QR_VERSION);
+    }
+
+    /** Checks every certificate once more. It needs no node. */
+    void checkOffline(StoryFigures figures) {
+        landlord.check(issued);
+        landlord.report(figures);
+    }
+
+    private List<TrackedCertificate> issue(int total) {
+        List<Applicant> applicants = IntStream.range(applicantsSoFar, total).mapToObj(Applicant::new).toList();
+        applicantsSoFar = total;
+        Map<Boolean, List<Applicant>> byPhone =
+                applicants.stream().collect(Collectors.partitioningBy(each -> each.number() % ON_A_PHONE_EVERY == 0));
+        List<TrackedCertificate> fresh = new CopyOnWriteArrayList<>();
+        List<Runnable> errands = new ArrayList<>(List.of(() -> fresh.addAll(onPaper(byPhone.get(false)))));
+        byPhone.get(true).forEach(applicant -> errands.add(() -> fresh.add(onPhone(applicant))));
+        Lanes.forEach(errands, Runnable::run);
+        issued.addAll(fresh);
+        return fresh;
+    }
+
+    private List<TrackedCertificate> onPaper(List<Applicant> applicants) {
+        List<CertificateView> views = desk.onPaper(applicants.stream().map(CertificateYears::certified).toList());
+        return IntStream.range(0, views.size())
+                .mapToObj(index -> track(applicants.get(index), views.get(index), Optional.empty()))
+                .toList();
+    }
+
+    private TrackedCertificate onPhone(Applicant applicant) {
+        HeldCertificate held = desk.onPhone(certified(applicant));
+        return track(applicant, held.certificate(), Optional.of(held));
+    }
+
+    private static Certified certified(Applicant applicant) {
+        Certified extract = CertificateDesk.extract(applicant.name(), applicant.born(), applicant.address());
+        if (applicant.number() % 3 != 2) {
+            return extract;
+        }
+        Map<String, String> values = new HashMap<>(extract.values());
+        values.put("birthplace", applicant.birthplace());
+        return new Certified(RESIDENCE, values, Optional.empty());
+    }
+
+    /** Takes no value from the town's answer: the story works out the age itself. */
+    private TrackedCertificate track(Applicant applicant, CertificateView view, Optional<HeldCertificate> phone) {
+        Certified certified = certified(applicant);
+        Map<String, String> values = new HashMap<>(certified.values());
+        if (certified.kind().equals(CertificateDesk.EXTRACT)) {
+            values.put("adult", String.valueOf(ChronoUnit.YEARS.between(applicant.born(), town.today()) >= 18));
+        }
+        return new TrackedCertificate(applicant, view, values, phone, key.expires());
+    }
+
+    private List<TrackedCertificate> revoke(int total) {
+        Instant now = town.now();
+        List<TrackedCertificate> good = new ArrayList<>(issued.stream().filter(each -> each.isGood(now)).toList());
+        Collections.shuffle(good, chance);
+        List<TrackedCertificate> chosen = good.subList(0, total - revokedSoFar);
+        revokedSoFar = total;
+        desk.revoke(chosen.stream().map(TrackedCertificate::view).toList());
+        chosen.forEach(TrackedCertificate::revoke);
+        return chosen;
+    }
+
+    /** Of the longest code that its holder shows: all four fields, and on a phone the answer to a challenge. */
+    private int qrVersionOf(TrackedCertificate certificate) throws MalformedException {
+        String text = certificate.view().paper();
+        if (certificate.phone().isPresent()) {
+            text = CertificateHolder.answer(text, certificate.phone().get().key(), Challenge.fresh("landlord"), town.now());
+        }
+        try {
+            return Encoder.encode(text, ErrorCorrectionLevel.M).getVersion().getVersionNumber();
+        } catch (WriterException e) {
+            throw new IllegalStateException("the code fits no QR code", e);
+        }
+    }
+}

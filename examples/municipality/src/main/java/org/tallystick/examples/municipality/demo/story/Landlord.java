@@ -1,0 +1,124 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateVerdict;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.LightClient;
+import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
+/** Checks certificates offline, with the knowledge that it has fetched last, and measures that. For one thread. */
+final class Landlord {
+    private static final int DAMAGED_PLACES = 20;
+    private static final int MAX_CHECK_MILLIS = 50;
+
+    private final PapersScene scene;
+    private final CertificateDesk desk;
+    private final LightClient client;
+    private final Timings checks = new Timings();
+    private final Timings updates = new Timings();
+    private CertificateKnowledge knowledge; // null before the first update
+    private int largestFile;
+
+    Landlord(PapersScene scene, CertificateDesk desk) {
+        this.scene = scene;
+        this.desk = desk;
+        this.client = scene.stranger();
+    }
+
+    CertificateKnowledge knowledge() {
+        return knowledge;
+    }
+
+    /** Fetches the town's knowledge, and verifies it from the genesis. */
+    void update() {
+        long height = scene.town().node(MadeUpTown.TOWN).head().height();
+        Patience.await("knowledge of block " + height, () -> {
+            Bytes file = desk.knowledgeFile();
+            largestFile = Math.max(largestFile, file.size());
+            CertificateKnowledge fetched = updates.of(() -> read(file)).orElseThrow();
+            knowledge = knowledge == null ? fetched : knowledge.orNewer(fetched);
+            return knowledge.height() >= height;
+        });
+    }
+
+    /** The knowledge in a file, if that proves any. */
+    Optional<CertificateKnowledge> read(Bytes file) {
+        try {
+            return Optional.of(CertificateKnowledge.verify(client, file));
+        } catch (MalformedException rejected) {
+            return Optional.empty();
+        }
+    }
+
+    /** Checks a text, and counts whether the verdict is the expected one. */
+    CertificateVerdict expect(String name, Status expected, String text, Instant now) {
+        return counted(name, expected, () -> knowledge.check(text, now));
+    }
+
+    /** The same with a challenge that the bearer must have answered. */
+    CertificateVerdict expect(String name, Status expected, String text, Instant now, Challenge challenge) {
+        return counted(name, expected, () -> knowledge.check(text, now, challenge));
+    }
+
+    private CertificateVerdict counted(String name, Status expected, Supplier<CertificateVerdict> check) {
+        CertificateVerdict verdict = checks.of(check);
+        scene.verdicts().expect(name, expected, verdict.status());
+        return verdict;
+    }
+
+    /** Checks both forms of each. A valid one must also say exactly what the applicant's record has. */
+    void check(List<TrackedCertificate> certificates) {
+        Instant now = scene.town().now();
+        for (TrackedCertificate certificate : certificates) {
+            for (CodeForm form : CodeForm.values()) {
+                Status expected = certificate.expected(form, now);
+                CertificateVerdict verdict = checks.of(() -> knowledge.check(certificate.text(form), now));
+                boolean isAltered = verdict.isValid() && !verdict.shown().orElseThrow().values().equals(certificate.values());
+                String name = (form + " " + expected).toLowerCase(Locale.ROOT).replace('_', ' ');
+                scene.verdicts().expect(name, expected, isAltered ? "other values" : verdict.status());
+            }
+        }
+    }
+
+    /** Reads the status list of each, as a wallet does. */
+    void checkAsAWallet(List<TrackedCertificate> certificates) throws MalformedException {
+        Map<Integer, String> lists = new HashMap<>();
+        for (TrackedCertificate certificate : certificates) {
+            int key = certificate.view().key();
+            String token = lists.computeIfAbsent(key, desk::statusList);
+            Instant now = scene.town().now();
+            boolean isRevoked = knowledge.isRevokedForWallets(token, key, certificate.index(), now);
+            scene.verdicts().expect("status list of wallets", certificate.isRevokedForWallets(now), isRevoked);
+        }
+    }
+
+    /** Is handed an old file, which is a valid proof still, and the present one with a byte changed. */
+    void resistFalseUpdates(Bytes old) {
+        long height = knowledge.height();
+        knowledge = knowledge.orNewer(read(old).orElseThrow());
+        scene.verdicts().expect("old knowledge offered again", height, knowledge.height());
+        Bytes file = desk.knowledgeFile();
+        for (int place = file.size() - 1; place > 0; place -= file.size() / DAMAGED_PLACES) {
+            scene.verdicts().expect("knowledge changed", Optional.empty(), read(Verdicts.damaged(file, place)));
+        }
+    }
+
+    void report(StoryFigures figures) {
+        double usual = checks.percentile(95);
+        figures.judge("check_ms_p95", usual, usual <= MAX_CHECK_MILLIS);
+        figures.note("knowledge_ms_p95", updates.percentile(95));
+        figures.note("knowledge_bytes_max", largestFile);
+    }
+}

@@ -1,0 +1,167 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
+import org.tallystick.api.Subscription;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.model.Validator;
+import org.tallystick.node.Setting;
+import java.util.concurrent.atomic.AtomicLong;
+/** Ten years of certificates, documents and anchors, month by month. {@code docs/papers-story.md} tells what happens. */
+public final class PapersDecade {
+    private static final Duration MONTH = Duration.ofHours(8_766).dividedBy(12);
+
+    private final PapersScene scene;
+    private final MadeUpTown town;
+    private final PapersPlan plan;
+    private final AnchorYears anchors;
+    private final CertificateYears certificates;
+    private final DocumentYears documents;
+    private final StoryFigures figures = new StoryFigures();
+
+    private PapersDecade(PapersScene scene, AnchorYears anchors) {
+        this.scene = scene;
+        this.town = scene.town();
+        this.plan = scene.plan();
+        this.anchors = anchors;
+        this.certificates = new CertificateYears(scene);
+        this.documents = new DocumentYears(scene, anchors);
+    }
+
+    /**
+     * Founds a town in a new directory, lives the years there, and closes it.
+     *
+     * @param reader gets a line for each event
+     */
+    public static StoryFigures live(Path directory, PapersPlan plan, Consumer<String> reader) throws IOException {
+        Stopwatch duration = new Stopwatch();
+        try (MadeUpTown town = new MadeUpTown(directory, plan.cast(), Set.of())) {
+            Consumer<String> log = line -> reader.accept(String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
+            PapersScene scene = new PapersScene(town, plan, new Verdicts(), log);
+            AnchorYears anchors = new AnchorYears(scene);
+            town.giveEachAGateway();
+            for (String organisation : plan.cast().ids()) {
+                town.set(organisation, Map.of(Setting.KEEP_BLOCKS.key(), Long.toString(Retention.MIN_BLOCKS)));
+            }
+            town.openWithout(plan.latecomers(), step -> {});
+            log.accept("four validators run, and each keeps only its last " + Retention.MIN_BLOCKS + " blocks");
+            StoryFigures figures = new PapersDecade(scene, anchors).liveAndReckon();
+            figures.note("duration_s", duration.seconds());
+            return figures;
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the town has handed out what cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private StoryFigures liveAndReckon() throws IOException, MalformedException {
+        PersonalDataSearch search = new PersonalDataSearch(personalData());
+        AtomicLong searched = new AtomicLong();
+        // Blocks are searched as they come, since no node keeps them.
+        try (Subscription blocks = town.ledger().chain().subscribe(1, block -> {
+            synchronized (search) {
+                search.inBlock(block);
+            }
+            searched.set(block.height());
+        })) {
+            certificates.open();
+            for (int month = 0; month < plan.months(); month++) {
+                live(month);
+            }
+            figures.note("months", plan.months());
+            certificates.close(figures);
+            anchors.close(figures);
+            long head = reckonNodes();
+            documents.anchorAll();
+            Patience.await("the search of all blocks", () -> searched.get() >= head);
+            synchronized (search) {
+                search.inStateAndMetrics(town);
+            }
+        }
+        town.close();
+        scene.log().accept("all nodes are gone; a stranger checks every certificate and every document");
+        certificates.checkOffline(figures);
+        documents.checkOffline(figures);
+        scene.verdicts().report(figures);
+        search.inFiles(town.directory());
+        figures.mustBeZero("personal_data_found", search.findings().values().stream().mapToLong(Long::longValue).sum());
+        figures.note("personal_data_places", search.findings());
+        return figures;
+    }
+
+    /** Also the plain hash of each document, since that lets a reader confirm a guess. */
+    private TextSearch personalData() {
+        List<Applicant> all = IntStream.range(0, Math.max(plan.certificates(), plan.documents())).mapToObj(Applicant::new).toList();
+        TextSearch search = new TextSearch(Stream.concat(MadeUpTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData)).toList());
+        all.forEach(applicant -> search.add(applicant.lease().digest().toBytes()));
+        boolean finds = search.count(all.get(0).address()) > 0 && search.count(all.get(0).lease().digest().toBytes()) > 0;
+        scene.verdicts().expect("the search finds planted data", true, finds);
+        return search;
+    }
+
+    private void live(int month) throws MalformedException {
+        anchors.begin(month);
+        town.advance(MONTH);
+        certificates.live(month);
+        documents.live(month);
+        happen(month);
+        anchors.end();
+        if (month == 1) {
+            documents.anchorTheFirst();
+        } else if (month % 12 == 11) {
+            scene.log().accept(plan.dueBy(month, plan.certificates()) + " certificates and " + plan.dueBy(month, plan.documents()) + " documents so far");
+        }
+    }
+
+    private void happen(int month) throws MalformedException {
+        if (month == plan.monthAt(25) || month == plan.monthAt(80)) {
+            certificates.replaceKey();
+        } else if (month == plan.monthAt(40)) {
+            certificates.defineResidence("Bewijs van woonplaats");
+        } else if (month == plan.monthAt(50)) {
+            certificates.stealKey();
+        } else if (month == plan.monthAt(50) + 1) {
+            certificates.answerTheft();
+        }
+        for (int seat = 0; seat < plan.successors(); seat++) {
+            if (month == plan.monthAt(60 + 10 * seat)) {
+                String leaving = PapersPlan.FOUNDERS.get(seat);
+                town.replaceValidator(leaving, plan.latecomers().get(seat));
+                scene.log().accept("the " + plan.latecomers().get(seat) + " validates in place of the " + leaving);
+            }
+        }
+    }
+
+    /** Returns the height that all nodes have reached. */
+    private long reckonNodes() {
+        town.catchUp();
+        BlockRef head = town.ledger().head();
+        List<Ledger> nodes = town.running().stream().map(town::node).toList();
+        nodes.forEach(node -> Patience.await("the last block", () -> node.head().height() >= head.height()));
+        boolean rootsEqual = nodes.stream()
+                .map(node -> node.chain().block(head.height()).join().orElseThrow().block().header().stateRoot())
+                .allMatch(head.stateRoot()::equals);
+        List<Validator> present = town.ledger().config().validators().validators();
+        long replaced = town.ledger().genesis().config().validators().validators().stream()
+                .filter(first -> present.stream().noneMatch(now -> now.key().equals(first.key()) || now.node().equals(first.node())))
+                .count();
+        long pruned = nodes.stream().mapToLong(node -> node.chain().firstKept() - 1).min().orElseThrow();
+        figures.mustReach("validators_replaced", replaced, plan.successors());
+        figures.note("blocks", head.height());
+        figures.mustReach("blocks_that_no_node_keeps", pruned, head.height() > 4 * Retention.MIN_BLOCKS ? 1 : 0);
+        figures.judge("roots_equal", rootsEqual, rootsEqual);
+        return head.height();
+    }
+}

@@ -1,0 +1,28 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+/** Measures how long each run of some work takes. For one thread. */
+final class Timings {
+    private final List<Long> nanos = new ArrayList<>();
+
+    <T> T of(Supplier<T> work) {
+        long began = System.nanoTime();
+        T result = work.get();
+        add(Duration.ofNanos(System.nanoTime() - began));
+        return result;
+    }
+
+    void add(Duration taken) {
+        nanos.add(taken.toNanos());
+    }
+
+    /** The milliseconds, to a hundredth, within which a percentage of the runs ended; by nearest rank. */
+    double percentile(int percent) {
+        List<Long> sorted = nanos.stream().sorted().toList();
+        int rank = (sorted.size() * percent + 99) / 100;
+        return Math.round(sorted.get(rank - 1) / 1e4) / 100.0;
+    }
+}

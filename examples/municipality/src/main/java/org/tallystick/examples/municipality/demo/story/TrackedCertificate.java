@@ -1,0 +1,104 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.Base64;
+import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
+/**
+ * A certificate in its holder's hands, with what the story has done to it. From that alone follows the verdict that it must get.
+ * For one thread at a time.
+ */
+final class TrackedCertificate {
+    private final Applicant applicant;
+    private final CertificateView view;
+    private final Map<String, String> values;
+    private final Optional<HeldCertificate> phone;
+    private final Instant keyExpires;
+    private boolean isRevoked;
+    private boolean isKeyStolen;
+    private boolean isVouched;
+
+    /** The two forms. */
+    enum CodeForm {
+        PAPER,
+        WALLET
+    }
+
+    /**
+     * One that has just been issued.
+     *
+     * @param values what it must say, with the derived answers
+     */
+    TrackedCertificate(Applicant applicant, CertificateView view, Map<String, String> values, Optional<HeldCertificate> phone, Instant keyExpires) {
+        this.applicant = applicant;
+        this.view = view;
+        this.values = values;
+        this.phone = phone;
+        this.keyExpires = keyExpires;
+    }
+
+    Applicant applicant() {
+        return applicant;
+    }
+
+    CertificateView view() {
+        return view;
+    }
+
+    Map<String, String> values() {
+        return values;
+    }
+
+    Optional<HeldCertificate> phone() {
+        return phone;
+    }
+
+    String text(CodeForm form) {
+        return form == CodeForm.PAPER ? view.paper() : view.sdJwt();
+    }
+
+    /** Its place in the status list, as a wallet reads it from the token's payload. */
+    int index() {
+        byte[] payload = Base64.getUrlDecoder().decode(view.sdJwt().split("\\.", 3)[1]);
+        return JsonMapper.shared().readTree(payload).at("/status/status_list/idx").intValue();
+    }
+
+    /** Wallets know no vouchers, and their list has all of an expired key revoked. */
+    boolean isRevokedForWallets(Instant now) {
+        return isRevoked || isKeyStolen || !now.isBefore(keyExpires);
+    }
+
+    void revoke() {
+        isRevoked = true;
+    }
+
+    void loseKey() {
+        isKeyStolen = true;
+    }
+
+    /** The issuer vouches only for what would else be valid. */
+    void vouchIfGood(Instant now) {
+        isVouched = !isRevoked && now.isBefore(view.line().validUntil());
+    }
+
+    /** Whether both forms are valid. */
+    boolean isGood(Instant now) {
+        return expected(CodeForm.WALLET, now) == Status.VALID;
+    }
+
+    /** The verdict of a checker with fresh knowledge. */
+    Status expected(CodeForm form, Instant now) {
+        if (!now.isBefore(keyExpires)) {
+            return Status.EXPIRED;
+        } else if (isKeyStolen && !(isVouched && form == CodeForm.PAPER)) {
+            return Status.KEY_STOLEN;
+        } else if (isRevoked) {
+            return Status.REVOKED;
+        }
+        return now.isBefore(view.line().validUntil()) ? Status.VALID : Status.EXPIRED;
+    }
+}

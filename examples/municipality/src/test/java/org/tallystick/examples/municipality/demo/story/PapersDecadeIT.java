@@ -1,0 +1,33 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.tallystick.testkit.LongRun;
+
+@LongRun
+class PapersDecadeIT {
+    /** Every event of the story, in twelve months with little work. */
+    @Test
+    @Timeout(600)
+    void noVerdictIsWrongInAShortStory(@TempDir Path directory) throws IOException {
+        StoryFigures figures = PapersDecade.live(directory, new PapersPlan(12, 60, 6, 60, 1), System.out::println);
+
+        assertThat(figures.faults()).as(figures::toJson).isEmpty();
+        assertThat(JsonMapper.shared().readTree(figures.toJson()).path("cases").propertyNames())
+                .contains(
+                        "paper valid",
+                        "paper revoked",
+                        "paper expired",
+                        "wallet key stolen",
+                        "forged with the stolen key",
+                        "answer replayed",
+                        "version follows the earlier",
+                        "existed no later than");
+    }
+}
