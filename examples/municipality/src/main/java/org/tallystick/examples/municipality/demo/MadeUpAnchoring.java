@@ -1,5 +1,10 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.tallystick.examples.municipality.notary.NotaryPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +20,9 @@ import org.tallystick.model.Hash;
 public final class MadeUpAnchoring {
     /** The name of the authority, and of its witness. */
     public static final String AUTHORITY = "Made-up time-stamp authority";
+
+    /** In the town's directory: the authority's root certificate. */
+    static final String ROOT_FILE = "authority.pem";
 
     /** Stamps are renewed when this percentage of a certificate's life is left. Its successor exists from 50 on. */
     private static final int RENEWAL_PERCENT = 45;
@@ -45,6 +53,12 @@ public final class MadeUpAnchoring {
         try (AnchorService unstarted = newService()) {
             return unstarted.verifierKeys(town.ledger().chainId());
         }
+    }
+
+    /** Writes the authority's root certificate, and lets the notary's page trust it. */
+    void install() throws IOException {
+        Path root = Files.writeString(town.directory().resolve(ROOT_FILE), authority.rootPem());
+        town.set(MadeUpTown.TOWN, Map.of("application." + NotaryPart.AUTHORITIES.key(), root.toString()));
     }
 
     /** For one start of the town's node. */

@@ -200,9 +200,11 @@ public final class MadeUpTown implements AutoCloseable {
      *
      * @param certificateLife of the made-up authority's certificates, at most two years and a month
      */
-    public MadeUpAnchoring anchorEvery(Duration interval, Duration certificateLife) {
-        anchoring = Optional.of(new MadeUpAnchoring(this, interval, certificateLife));
-        return anchoring.orElseThrow();
+    public MadeUpAnchoring anchorEvery(Duration interval, Duration certificateLife) throws IOException {
+        MadeUpAnchoring made = new MadeUpAnchoring(this, interval, certificateLife);
+        made.install();
+        anchoring = Optional.of(made);
+        return made;
     }
 
     /** Changes settings of an organisation's node, from its next start on. */

@@ -43,7 +43,6 @@ public final class TownCommand implements Callable<Integer> {
     private static final long PAYMENTS_PER_FAMILY = 30;
     private static final Duration BETWEEN_ANCHORS = Duration.ofMinutes(1);
     private static final Duration AUTHORITY_CERTIFICATES = Duration.ofDays(730);
-    private static final String AUTHORITY_FILE = "authority.pem";
 
     @Option(
             names = "--dir",
@@ -125,8 +124,7 @@ public final class TownCommand implements Callable<Integer> {
         }
         Townsfolk.beginInThePast(home);
         try (MadeUpTown town = new MadeUpTown(home, Cast.ALL_SUBJECTS, Set.of())) {
-            MadeUpAnchoring anchoring = town.anchorEvery(BETWEEN_ANCHORS, AUTHORITY_CERTIFICATES);
-            Files.writeString(home.resolve(AUTHORITY_FILE), anchoring.authority().rootPem());
+            town.anchorEvery(BETWEEN_ANCHORS, AUTHORITY_CERTIFICATES);
             return serve(town);
         }
     }
@@ -200,7 +198,7 @@ public final class TownCommand implements Callable<Integer> {
         entrances.forEach(TownCommand::print);
         System.out.println("\nCertificates, the notary and anchors:\n");
         toPapers.forEach(TownCommand::print);
-        System.out.println("\nA made-up authority stamps the anchors. To check them, trust " + town.directory().resolve(AUTHORITY_FILE));
+        System.out.println("\nA made-up authority stamps the anchors. To check them, trust " + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +53,7 @@ final class AnchorYears {
     private long blocksInOutages;
 
     /** Call it before the town opens. */
-    AnchorYears(PapersScene scene) {
+    AnchorYears(PapersScene scene) throws IOException {
         this.scene = scene;
         this.town = scene.town();
         Duration certificateLife = Duration.ofDays(Math.max(MIN_CERTIFICATE_DAYS, scene.plan().days(20)));

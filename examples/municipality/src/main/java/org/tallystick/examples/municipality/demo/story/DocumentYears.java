@@ -90,10 +90,8 @@ final class DocumentYears {
         }
     }
 
-    private Bytes anchored(Bytes file, Ledger node) throws MalformedException {
-        NotaryProof proof = NotaryProof.read(file);
-        AnchorEvidence evidence = AnchorEvidence.find(node, heightOf(proven(file).orElseThrow())).orElseThrow();
-        return withEvidence(proof, evidence);
+    private static Bytes anchored(Bytes file, Ledger node) throws MalformedException {
+        return NotaryProof.read(file).withAnchorFrom(node).toBytes();
     }
 
     private static Bytes withEvidence(NotaryProof proof, AnchorEvidence evidence) throws MalformedException {

@@ -8,9 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.tallystick.testkit.LongRun;
 
-@LongRun
 class PapersDecadeIT {
     /** Every event of the story, in twelve months with little work. */
     @Test
