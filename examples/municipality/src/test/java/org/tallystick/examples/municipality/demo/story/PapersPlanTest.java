@@ -1,0 +1,43 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
+
+class PapersPlanTest {
+    private static final PapersPlan FULL = PapersPlan.FULL;
+
+    @Test
+    void allWorkIsDueByTheLastMonth() {
+        assertThat(FULL.dueBy(0, 5_000)).isEqualTo(41);
+        assertThat(FULL.dueBy(119, 5_000)).isEqualTo(5_000);
+        assertThat(FULL.days(100)).isEqualTo(3_653);
+        assertThat(PapersPlan.ofMonths(12)).isEqualTo(new PapersPlan(12, 500, 20, 1_000, 4));
+    }
+
+    @Test
+    void theFoundersValidateAndTheirSuccessorsDoNot() {
+        List<String> ids = FULL.cast().ids();
+        assertThat(ids.subList(0, 4)).containsExactlyInAnyOrderElementsOf(PapersPlan.FOUNDERS);
+        assertThat(ids.subList(4, 8)).isEqualTo(FULL.latecomers());
+    }
+
+    @Test
+    void inTenYearsTheAuthorityShowsEveryFault() {
+        assertThat(IntStream.range(0, FULL.months()).mapToObj(month -> AnchorYears.behaviourIn(month, FULL)))
+                .containsAll(EnumSet.allOf(Behaviour.class));
+    }
+
+    /** The first owner fetches an anchor in the second month. */
+    @Test
+    void everyStoryBeginsWithTwoMonthsWithoutAnOutage() {
+        for (int months = 12; months <= FULL.months(); months++) {
+            PapersPlan plan = PapersPlan.ofMonths(months);
+            assertThat(List.of(AnchorYears.behaviourIn(0, plan), AnchorYears.behaviourIn(1, plan))).containsOnly(Behaviour.HONEST);
+        }
+    }
+}
