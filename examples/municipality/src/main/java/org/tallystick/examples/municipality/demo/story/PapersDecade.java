@@ -157,7 +157,7 @@ public final class PapersDecade {
         long replaced = town.ledger().genesis().config().validators().validators().stream()
                 .filter(first -> present.stream().noneMatch(now -> now.key().equals(first.key()) || now.node().equals(first.node())))
                 .count();
-        long pruned = nodes.stream().mapToLong(node -> node.chain().firstKept() - 1).min().orElseThrow();
+        long pruned = nodes.stream().mapToLong(node -> Math.max(0, node.chain().firstKept() - 1)).min().orElseThrow();
         figures.mustReach("validators_replaced", replaced, plan.successors());
         figures.note("blocks", head.height());
         figures.mustReach("blocks_that_no_node_keeps", pruned, head.height() > 4 * Retention.MIN_BLOCKS ? 1 : 0);

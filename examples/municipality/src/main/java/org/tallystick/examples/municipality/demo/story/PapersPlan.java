@@ -16,7 +16,7 @@ public record PapersPlan(int months, int certificates, int revoked, int document
     public static final PapersPlan FULL = new PapersPlan(120, 5_000, 200, 10_000, 4);
 
     /** The first validators, in the order in which they leave. */
-    static final List<String> FOUNDERS = List.of("archive", MadeUpTown.NEIGHBOUR, MadeUpTown.FOUNDATION, MadeUpTown.TOWN);
+    static final List<String> FOUNDERS = List.of(MadeUpTown.NEIGHBOUR, MadeUpTown.FOUNDATION, "archive", MadeUpTown.TOWN);
 
     private static final List<String> SUCCESSORS = List.of("province", "water-board", "library", "university");
     private static final double DAYS_A_MONTH = 365.25 / 12;
