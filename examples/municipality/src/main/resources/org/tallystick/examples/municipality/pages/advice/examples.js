@@ -1,19 +1,25 @@
 // Three systems of Dutch municipalities, put to the five questions.
+/** @import { Example } from './rules.js' */
 import { card, el, linkButton, pathTo } from '../kit/kit.js';
 import { answerList } from './outcome.js';
 import { EXAMPLES, formatAnswers, verdictOf } from './rules.js';
 import { t } from './texts.js';
 
+/** @param {Example} example */
+function exampleCard(example) {
+  const answers = EXAMPLES[example];
+  const name = t(`example.${example}-name`);
+  const verdict = verdictOf(answers);
+  return card(
+    name,
+    el('p', t(`example.${example}-what`)),
+    answerList(answers, (id) => t(`example.${example}-${id}`)),
+    verdict && el('p', el('b', `${t(`verdict.${verdict}`)}.`), ' ', t(`example.${example}-so`)),
+    linkButton(pathTo('advice', formatAnswers(answers)), t('advice.try', { name })),
+  );
+}
+
 /** @returns {HTMLElement} */
 export function drawExamples() {
-  const cards = Object.entries(EXAMPLES).map(([name, answers]) =>
-    card(
-      t(`example.${name}-name`),
-      el('p', t(`example.${name}-what`)),
-      answerList(answers, (id) => t(`example.${name}-${id}`)),
-      el('p', el('b', `${t(`verdict.${verdictOf(answers)}`)}.`), ' ', t(`example.${name}-so`)),
-      linkButton(pathTo('advice', formatAnswers(answers)), t('advice.try', { name: t(`example.${name}-name`) })),
-    ),
-  );
-  return el('div.advice', cards);
+  return el('div.advice', /** @type {Example[]} */ (Object.keys(EXAMPLES)).map(exampleCard));
 }

@@ -1,6 +1,6 @@
 // The advice in words.
 /** @import { Child } from '../../parts.js' */
-/** @import { Answers } from './rules.js' */
+/** @import { Answers, Question } from './rules.js' */
 import { card, el, facts, note } from '../kit/kit.js';
 import {
   ENOUGH,
@@ -26,7 +26,7 @@ function bullets(sentences) {
 /**
  * The five answers, each with a sentence.
  * @param {Answers} answers
- * @param {(id: string, answer: string) => string} reasonFor
+ * @param {(id: Question, answer: 'yes' | 'no') => string} reasonFor
  * @returns {HTMLElement}
  */
 export function answerList(answers, reasonFor) {
@@ -84,7 +84,7 @@ function networkCard(answers) {
     [t('right.read'), t(`read.${network}`)],
     [t('right.write'), t(network === 'OPEN' ? 'right.all' : 'right.members')],
   );
-  const warning = isExposed(answers) && note('warn', t(`exposed.${network}`));
+  const warning = network !== 'CLOSED' && isExposed(answers) && note('warn', t(`exposed.${network}`));
   return card(t(`network.${network}`), el('p', t(`about.${network}`)), rights, warning);
 }
 
@@ -94,7 +94,7 @@ function networkCard(answers) {
  * @returns {Child}
  */
 export function ledgerPlan(answers) {
-  const beside = ['always', ...besideTheChain(answers)].map((id) => t(`beside.${id}`));
+  const beside = [t('beside.always'), ...besideTheChain(answers).map((id) => t(`beside.${id}`))];
   return [
     networkCard(answers),
     card(t('advice.on'), el('p', t('advice.onChain'))),

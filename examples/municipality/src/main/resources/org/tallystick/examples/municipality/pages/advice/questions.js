@@ -1,12 +1,12 @@
 // The questionnaire. Its answers stand in the address, so that a link shows a colleague the same advice.
-/** @import { Answers } from './rules.js' */
+/** @import { Answers, NetworkQuestion, Question } from './rules.js' */
 import { card, checkbox, el, fill, pathTo, readForm } from '../kit/kit.js';
 import { ledgerPlan, reasonsCard, verdictNote } from './outcome.js';
 import { CONCERNS, NETWORK_QUESTIONS, QUESTIONS, formatAnswers, parseAnswers, verdictOf } from './rules.js';
 import { t } from './texts.js';
 
 /**
- * @param {string} id
+ * @param {Question | NetworkQuestion} id
  * @param {Answers} answers
  * @param {string} [number] stands before the question
  */

@@ -3,15 +3,19 @@
 /** @typedef {Record<string, boolean | undefined>} Answers by the id of the question; undefined while it is open */
 /** @typedef {'DATABASE' | 'LEDGER_OR_DATABASE' | 'LEDGER'} Verdict */
 /** @typedef {'CLOSED' | 'HYBRID' | 'OPEN'} Network */
+/** @typedef {(typeof QUESTIONS)[number]} Question */
+/** @typedef {(typeof NETWORK_QUESTIONS)[number]} NetworkQuestion */
+/** @typedef {(typeof CONCERNS)[number]} Concern */
+/** @typedef {'kindpakket' | 'verrekenen' | 'zorglog'} Example */
 
 /** The five questions that decide whether a ledger helps. */
-export const QUESTIONS = ['parties', 'owner', 'truth', 'order', 'rules'];
+export const QUESTIONS = /** @type {const} */ (['parties', 'owner', 'truth', 'order', 'rules']);
 
 /** The two that decide on the kind of network. */
-export const NETWORK_QUESTIONS = ['strangersWrite', 'strangersVerify'];
+export const NETWORK_QUESTIONS = /** @type {const} */ (['strangersWrite', 'strangersVerify']);
 
 /** What a system may have to handle, and the chain should not. */
-export const CONCERNS = ['persons', 'health', 'documents', 'money', 'secrets', 'decisions'];
+export const CONCERNS = /** @type {const} */ (['persons', 'health', 'documents', 'money', 'secrets', 'decisions']);
 
 /** From this score on a ledger probably helps. */
 export const ENOUGH = 4;
@@ -19,7 +23,7 @@ export const ENOUGH = 4;
 const ALL_YES = Object.fromEntries(QUESTIONS.map((id) => [id, true]));
 const ABOUT_PEOPLE = { ...ALL_YES, strangersWrite: false, strangersVerify: false, persons: true, money: true };
 
-/** @type {Record<string, Answers>} the worked examples */
+/** @type {Record<Example, Answers>} the worked examples */
 export const EXAMPLES = {
   kindpakket: { ...ABOUT_PEOPLE, owner: false, decisions: true },
   verrekenen: { ...ABOUT_PEOPLE, owner: false, documents: true },
@@ -59,7 +63,7 @@ export function verdictOf(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {string[]} the questions with the answer yes, whose needs a database must then meet in another way
+ * @returns {Question[]} the questions with the answer yes, whose needs a database must then meet in another way
  */
 export function needsBesideDatabase(answers) {
   return QUESTIONS.filter((id) => answers[id]);
@@ -82,7 +86,7 @@ export function networkOf({ strangersWrite, strangersVerify }) {
 /**
  * Data about health is personal data too.
  * @param {Answers} answers
- * @returns {string[]} the concerns that need a place beside the chain
+ * @returns {Concern[]} the concerns that need a place beside the chain
  */
 export function besideTheChain(answers) {
   return CONCERNS.filter((id) => answers[id] || (id === 'persons' && answers.health));
