@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.contracts.anchors.Anchors;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.notary.Notary;
@@ -124,7 +124,14 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers(), new Pins(), new Agreement(), new Certificates(), new Notary(), new Anchors());
+        return List.of(
+                new Entitlement(),
+                new Offers(),
+                new Pins(),
+                new Agreement(),
+                new Certificates(),
+                new Notary(),
+                new Anchors());
     }
 
     @Override

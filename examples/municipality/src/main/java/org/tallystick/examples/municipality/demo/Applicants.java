@@ -15,17 +15,26 @@ final class Applicants {
         CertificateDesk desk = new CertificateDesk(town).open();
         if (town.officer(0).call(new FindCertificates("")).isEmpty()) {
             List<CertificateView> issued = desk.onPaper(List.of(
-                    CertificateDesk.extract("Sanne de Boer", LocalDate.of(1991, 4, 12), "Molenpad 8, 9999 KS Kerfstede"),
-                    CertificateDesk.extract("Yusuf Demir", town.today().minusYears(16), "Vaartweg 21, 9999 KS Kerfstede"),
-                    CertificateDesk.extract("Henk Smit", LocalDate.of(1958, 11, 3), "Kerkstraat 2, 9999 KS Kerfstede")));
+                    CertificateDesk.extract(
+                            "Sanne de Boer", LocalDate.of(1991, 4, 12), "Molenpad 8, 9999 KS Kerfstede"),
+                    CertificateDesk.extract(
+                            "Yusuf Demir", town.today().minusYears(16), "Vaartweg 21, 9999 KS Kerfstede"),
+                    CertificateDesk.extract(
+                            "Henk Smit", LocalDate.of(1958, 11, 3), "Kerkstraat 2, 9999 KS Kerfstede")));
             desk.revoke(issued.subList(2, 3));
         }
         String pages = town.uri() + "/app/#/";
         return List.of(
                 new Entrance("Resident", pages + "papers", "Ask for an extract, then choose what to show."),
-                new Entrance("Desk", pages + "desk", "Answer that request with the resident's code; print or revoke one."),
-                new Entrance("Landlord", pages + "check", "Check a code by camera, from a photo or as text; also offline."),
-                new Entrance("Notary", pages + "notary", "Drop files, and keep the proof. Its anchor follows within a minute."),
-                new Entrance("Advice", pages + "advice", "Five questions: does a ledger help, or is a database enough?"));
+                new Entrance(
+                        "Desk", pages + "desk", "Answer that request with the resident's code; print or revoke one."),
+                new Entrance(
+                        "Landlord", pages + "check", "Check a code by camera, from a photo or as text; also offline."),
+                new Entrance(
+                        "Notary",
+                        pages + "notary",
+                        "Drop files, and keep the proof. Its anchor follows within a minute."),
+                new Entrance(
+                        "Advice", pages + "advice", "Five questions: does a ledger help, or is a database enough?"));
     }
 }

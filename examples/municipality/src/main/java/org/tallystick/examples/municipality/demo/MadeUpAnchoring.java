@@ -3,10 +3,9 @@ package org.tallystick.examples.municipality.demo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import org.tallystick.examples.municipality.notary.NotaryPart;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.tallystick.anchor.AnchorService;
 import org.tallystick.anchor.MadeUpAuthority;
@@ -15,7 +14,9 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.notary.NotaryPart;
 import org.tallystick.model.Hash;
+
 /** Has the node of a made-up town anchor the ledger with a made-up authority. Safe for use by several threads. */
 public final class MadeUpAnchoring {
     /** The name of the authority, and of its witness. */
@@ -63,7 +64,8 @@ public final class MadeUpAnchoring {
 
     /** For one start of the town's node. */
     AnchorService newService() {
-        return AnchorService.builder(town.key("anchorer"), town.home(MadeUpTown.TOWN).resolve("anchors"))
+        return AnchorService.builder(
+                        town.key("anchorer"), town.home(MadeUpTown.TOWN).resolve("anchors"))
                 .witness(authority.witness())
                 .every(interval)
                 .renewBefore(certificateLife.multipliedBy(RENEWAL_PERCENT).dividedBy(100))
@@ -74,9 +76,11 @@ public final class MadeUpAnchoring {
 
     /** Has the governors admit the service's account and grant its role, unless they have. */
     void giveMandate() {
-        if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty())).isEmpty()) {
+        if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty()))
+                .isEmpty()) {
             try (AnchorService unstarted = newService()) {
-                town.decide(new MembersContract.AdmitAccount(MadeUpTown.TOWN, unstarted.account()), unstarted.mandate());
+                town.decide(
+                        new MembersContract.AdmitAccount(MadeUpTown.TOWN, unstarted.account()), unstarted.mandate());
             }
         }
     }

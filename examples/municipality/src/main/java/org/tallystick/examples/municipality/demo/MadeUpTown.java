@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.api.LedgerBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -22,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.Call;

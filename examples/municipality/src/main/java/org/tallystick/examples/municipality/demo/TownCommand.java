@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.time.Duration;
-import org.tallystick.examples.municipality.demo.story.PapersDecade;
-import org.tallystick.examples.municipality.demo.story.PapersPlan;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +21,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
-import org.tallystick.examples.municipality.demo.story.StoryFigures;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
+import org.tallystick.examples.municipality.demo.story.PapersDecade;
+import org.tallystick.examples.municipality.demo.story.PapersPlan;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
 import org.tallystick.examples.municipality.demo.story.SchoolYear;
+import org.tallystick.examples.municipality.demo.story.StoryFigures;
 import org.tallystick.examples.municipality.demo.story.YearFigures;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ public final class TownCommand implements Callable<Integer> {
             fallbackValue = "school",
             paramLabel = "school|agreements|papers",
             description = "Lives a school year instead, a year of agreements and care, or ten years of certificates,"
- + " documents and anchors."
+                    + " documents and anchors."
                     + " The exit status is 0 if all its figures are sound.")
     private Story story;
 
@@ -198,7 +198,8 @@ public final class TownCommand implements Callable<Integer> {
         entrances.forEach(TownCommand::print);
         System.out.println("\nCertificates, the notary and anchors:\n");
         toPapers.forEach(TownCommand::print);
-        System.out.println("\nA made-up authority stamps the anchors. To check them, trust " + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
+        System.out.println("\nA made-up authority stamps the anchors. To check them, trust "
+                + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

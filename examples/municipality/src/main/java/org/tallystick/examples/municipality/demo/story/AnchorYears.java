@@ -6,9 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.anchor.AnchorVerifier;
+import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.MadeUpAuthority.Behaviour;
 import org.tallystick.anchor.SignedNote;
@@ -27,12 +30,12 @@ import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import org.tallystick.anchor.AnchorVerifier.Continuity;
+
 /** The town's node anchors on its schedule, while the authority fails and lies now and then. For one thread. */
 final class AnchorYears {
-    private static final List<Behaviour> FAULTS = Stream.of(Behaviour.values()).filter(behaviour -> behaviour != Behaviour.HONEST).toList();
+    private static final List<Behaviour> FAULTS = Stream.of(Behaviour.values())
+            .filter(behaviour -> behaviour != Behaviour.HONEST)
+            .toList();
 
     /** Long enough that a renewal is still in time after the longest outage. */
     private static final int MIN_CERTIFICATE_DAYS = 220;
@@ -56,7 +59,8 @@ final class AnchorYears {
     AnchorYears(PapersScene scene) throws IOException {
         this.scene = scene;
         this.town = scene.town();
-        Duration certificateLife = Duration.ofDays(Math.max(MIN_CERTIFICATE_DAYS, scene.plan().days(20)));
+        Duration certificateLife =
+                Duration.ofDays(Math.max(MIN_CERTIFICATE_DAYS, scene.plan().days(20)));
         this.anchoring = town.anchorEvery(Duration.ofDays(1), certificateLife);
     }
 
@@ -97,10 +101,12 @@ final class AnchorYears {
     /** Last month's blocks must be witnessed by now; or else health must say why not. The first outage also has a restart. */
     void end() {
         if (behaviour == Behaviour.HONEST) {
-            await("a receipt for block " + lastMonthsHead, () -> !town.ledger()
-                    .query(new Anchors.Covering(lastMonthsHead, Optional.empty()))
-                    .join()
-                    .isEmpty());
+            await(
+                    "a receipt for block " + lastMonthsHead,
+                    () -> !town.ledger()
+                            .query(new Anchors.Covering(lastMonthsHead, Optional.empty()))
+                            .join()
+                            .isEmpty());
             seenWitnessed.put(lastMonthsHead, town.now());
             await("health without a warning of anchors", () -> !warns());
             return;
@@ -115,7 +121,8 @@ final class AnchorYears {
     }
 
     private boolean warns() {
-        return town.node(MadeUpTown.TOWN).health().warningsOf(Health.Notice.class).stream().anyMatch(notice -> notice.suggestion().contains(MadeUpAnchoring.AUTHORITY));
+        return town.node(MadeUpTown.TOWN).health().warningsOf(Health.Notice.class).stream()
+                .anyMatch(notice -> notice.suggestion().contains(MadeUpAnchoring.AUTHORITY));
     }
 
     /** No operator steps in. The clock only skips the pauses between the service's attempts. */
@@ -135,7 +142,10 @@ final class AnchorYears {
         for (int day = 0; day < 2; day++) {
             behave(Behaviour.HONEST);
             town.advance(Duration.ofHours(25));
-            town.ledger().account(town.governorKey(MadeUpTown.FOUNDATION)).call(new Certificates.Refresh()).join();
+            town.ledger()
+                    .account(town.governorKey(MadeUpTown.FOUNDATION))
+                    .call(new Certificates.Refresh())
+                    .join();
             end();
         }
         Ledger ledger = town.ledger();
@@ -157,14 +167,20 @@ final class AnchorYears {
         long renewals = 0;
         long count = ledger.query(new Anchors.EntryCount()).join();
         for (long number = 0; number < count; number++) {
-            Anchors.Entry entry = ledger.query(new Anchors.EntryOf(number)).join().orElseThrow();
+            Anchors.Entry entry =
+                    ledger.query(new Anchors.EntryOf(number)).join().orElseThrow();
             if (entry.anchor().isEmpty()) {
                 renewals++;
                 continue;
             }
-            Anchor anchor = ledger.query(new Anchors.AnchorOf(entry.anchor().get())).join().orElseThrow();
+            Anchor anchor = ledger.query(new Anchors.AnchorOf(entry.anchor().get()))
+                    .join()
+                    .orElseThrow();
             Hash digest = SignedNote.parse(anchor.note()).digest();
-            WitnessTrust.Finding finding = anchoring.authority().trust().check(entry.stamp().kind(), entry.stamp().evidence(), digest);
+            WitnessTrust.Finding finding = anchoring
+                    .authority()
+                    .trust()
+                    .check(entry.stamp().kind(), entry.stamp().evidence(), digest);
             boolean isTrue = finding instanceof WitnessTrust.Confirmed confirmed
                     && confirmed.time().isAfter(anchor.at().minus(SKIPPED_PAUSE));
             scene.verdicts().expect("receipt on the ledger is true", true, isTrue);
@@ -174,9 +190,15 @@ final class AnchorYears {
 
     private void compareHistory(Anchor first) throws MalformedException {
         HistoryHead then = HistoryHead.parse(SignedNote.parse(first.note()).text());
-        Proof now = town.ledger().prove(ProofRequest.history(then.size())).join().resultOrThrow();
-        HistoryHead other = new HistoryHead(then.chainId(), then.size(), Sha256.hash(then.root().toBytes()));
-        scene.verdicts().expect("present history is proven", true, scene.stranger().verify(now) instanceof VerificationResult.Verified);
+        Proof now =
+                town.ledger().prove(ProofRequest.history(then.size())).join().resultOrThrow();
+        HistoryHead other = new HistoryHead(
+                then.chainId(), then.size(), Sha256.hash(then.root().toBytes()));
+        scene.verdicts()
+                .expect(
+                        "present history is proven",
+                        true,
+                        scene.stranger().verify(now) instanceof VerificationResult.Verified);
         scene.verdicts().expect("history of the first anchor", Continuity.EXTENDED, AnchorVerifier.compare(then, now));
         scene.verdicts().expect("anchor of another history", Continuity.DIFFERS, AnchorVerifier.compare(other, now));
     }

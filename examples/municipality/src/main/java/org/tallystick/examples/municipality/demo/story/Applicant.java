@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.model.Bytes;
+
 /** A made-up person who asks for a certificate, and has a document notarized: the same for the same number. */
 record Applicant(int number) {
-    private static final List<String> FIRST = List.of("Noor", "Daniël", "Zoë", "Yusuf", "Anne-Marije", "Mohammed Amine", "Sem");
-    private static final List<String> LAST = List.of("de Vries", "El Idrissi", "Öztürk", "van der Heijden-Kowalska", "Pinas");
+    private static final List<String> FIRST =
+            List.of("Noor", "Daniël", "Zoë", "Yusuf", "Anne-Marije", "Mohammed Amine", "Sem");
+    private static final List<String> LAST =
+            List.of("de Vries", "El Idrissi", "Öztürk", "van der Heijden-Kowalska", "Pinas");
     private static final List<String> STREETS = List.of("Lindelaan", "Molenpad", "Burgemeester van Walsumweg");
-    private static final List<String> BIRTHPLACES = List.of("’s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
+    private static final List<String> BIRTHPLACES =
+            List.of("’s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
 
     /** Early enough that no time of the story or of a log is a birthday. */
     private static final LocalDate LAST_BIRTH = LocalDate.of(2019, 12, 31);
@@ -52,6 +56,12 @@ record Applicant(int number) {
 
     /** The texts that must stand nowhere in the clear. Each has at least eight bytes. */
     Stream<String> personalData() {
-        return Stream.of(name(), born().toString(), street(), birthplace(), "Huurcontract", lease().digest().toHex());
+        return Stream.of(
+                name(),
+                born().toString(),
+                street(),
+                birthplace(),
+                "Huurcontract",
+                lease().digest().toHex());
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.demo.story;
 
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +14,9 @@ import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.certificates.P256Key;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
-import org.tallystick.model.Bytes;
-import java.util.Base64;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
+import org.tallystick.model.Bytes;
+
 /** What holders do with good certificates at the landlord's, honestly and not. For one thread. */
 record Bearers(PapersScene scene, Landlord landlord) {
     private static final String AUDIENCE = "Verhuur Van Dam";
@@ -33,14 +34,18 @@ record Bearers(PapersScene scene, Landlord landlord) {
 
     private void showAndProve(TrackedCertificate certificate, String whole) throws MalformedException {
         Instant now = scene.town().now();
-        Kind kind = landlord.knowledge().catalogue().kind(certificate.view().kind().number()).orElseThrow();
+        Kind kind = landlord.knowledge()
+                .catalogue()
+                .kind(certificate.view().kind().number())
+                .orElseThrow();
         String onlyAge = CertificateHolder.show(whole, kind, Set.of("adult"));
         Map<String, String> age = Map.of("adult", certificate.values().get("adult"));
         expectShown(landlord.expect("only an answer shown", Status.VALID, onlyAge, now), age, Subject.NOT_SHOWN);
         expectShown(landlord.expect("all fields shown", Status.VALID, whole, now), certificate.values(), Subject.NAMED);
 
         Challenge challenge = Challenge.fresh(AUDIENCE);
-        String answer = CertificateHolder.answer(onlyAge, certificate.phone().orElseThrow().key(), challenge, now);
+        String answer = CertificateHolder.answer(
+                onlyAge, certificate.phone().orElseThrow().key(), challenge, now);
         expectShown(landlord.expect("challenge answered", Status.VALID, answer, now, challenge), age, Subject.PROVEN);
         landlord.expect("answer replayed", Status.NOT_THE_HOLDER, answer, now, Challenge.fresh(AUDIENCE));
         Challenge relayed = new Challenge("another landlord", challenge.nonce());
@@ -68,7 +73,9 @@ record Bearers(PapersScene scene, Landlord landlord) {
         String token = text.substring(0, text.indexOf('~') + 1);
         String first = text.substring(token.length(), text.indexOf('~', token.length()) + 1);
         String claim = "[\"a salt of the bearer's own\",\"adult\",true]";
-        String madeUp = Base64.getUrlEncoder().withoutPadding().encodeToString(Bytes.utf8(claim).toArray());
+        String madeUp = Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(Bytes.utf8(claim).toArray());
         landlord.expect("disclosure made up", Status.FORGED, token + madeUp + "~", now);
         landlord.expect("disclosure given twice", Status.FORGED, text + first, now);
     }

@@ -1,6 +1,10 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.Encoder;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,15 +28,12 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.model.Bytes;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
-import com.google.zxing.WriterException;
-import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
-import com.google.zxing.qrcode.encoder.Encoder;
-import java.time.temporal.ChronoUnit;
-import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
+import org.tallystick.model.Bytes;
+
 /** The town's counter through the years: kinds, issuing, revoking, new keys and a theft. For one thread. */
 final class CertificateYears {
     private static final String RESIDENCE = "residence";
@@ -74,10 +75,12 @@ final class CertificateYears {
 
     /** Four fields, none of them a short answer. A second call makes a new version. */
     void defineResidence(String title) {
-        List<Field> fields = new ArrayList<>(CertificateDesk.extractKind(1).fields().subList(0, 3));
+        List<Field> fields =
+                new ArrayList<>(CertificateDesk.extractKind(1).fields().subList(0, 3));
         fields.add(Field.of("birthplace", new Wording("Geboorteplaats", "Place of birth"), ValueType.TEXT));
         Wording titles = new Wording(title, "Proof of residence");
-        town.carryOut(new DefineCertificateKind(RESIDENCE, titles, fields, scene.plan().days(VALIDITY)));
+        town.carryOut(new DefineCertificateKind(
+                RESIDENCE, titles, fields, scene.plan().days(VALIDITY)));
     }
 
     private void admitKey() {
@@ -94,8 +97,10 @@ final class CertificateYears {
 
     /** Issues and revokes what is due. Then the landlord checks those, and some older ones. */
     void live(int month) throws MalformedException {
-        List<TrackedCertificate> fresh = issue(scene.plan().dueBy(month, scene.plan().certificates()));
-        List<TrackedCertificate> revoked = revoke(scene.plan().dueBy(month, scene.plan().revoked()));
+        List<TrackedCertificate> fresh =
+                issue(scene.plan().dueBy(month, scene.plan().certificates()));
+        List<TrackedCertificate> revoked =
+                revoke(scene.plan().dueBy(month, scene.plan().revoked()));
         landlord.update();
         landlord.check(fresh);
         landlord.check(revoked);
@@ -118,7 +123,9 @@ final class CertificateYears {
     }
 
     private List<TrackedCertificate> ofPresentKey() {
-        return issued.stream().filter(certificate -> certificate.view().key() == key.number()).toList();
+        return issued.stream()
+                .filter(certificate -> certificate.view().key() == key.number())
+                .toList();
     }
 
     /** A thief copies the present key, and forges. The town does not know yet. */
@@ -176,10 +183,17 @@ final class CertificateYears {
         landlord.checkAsAWallet(sample(issued));
         List<AdmittedKey> keys = desk.keys();
         figures.mustReach("certificates", issued.size(), scene.plan().certificates());
-        figures.mustReach("revoked", keys.stream().mapToLong(AdmittedKey::revoked).sum(), scene.plan().revoked());
+        figures.mustReach(
+                "revoked",
+                keys.stream().mapToLong(AdmittedKey::revoked).sum(),
+                scene.plan().revoked());
         figures.note("issuer_keys", keys.size());
-        figures.mustReach("stolen_keys", keys.stream().filter(each -> each.stolen().isPresent()).count(), 1);
-        figures.mustReach("vouched", keys.stream().mapToLong(AdmittedKey::vouched).sum(), 1);
+        figures.mustReach(
+                "stolen_keys",
+                keys.stream().filter(each -> each.stolen().isPresent()).count(),
+                1);
+        figures.mustReach(
+                "vouched", keys.stream().mapToLong(AdmittedKey::vouched).sum(), 1);
         figures.mustReach("forgeries_before_report", acceptedForgeries, 1);
         figures.judge("qr_version", qrVersion, qrVersion <= LARGEST_QR_VERSION);
     }
@@ -191,7 +205,8 @@ final class CertificateYears {
     }
 
     private List<TrackedCertificate> issue(int total) {
-        List<Applicant> applicants = IntStream.range(applicantsSoFar, total).mapToObj(Applicant::new).toList();
+        List<Applicant> applicants =
+                IntStream.range(applicantsSoFar, total).mapToObj(Applicant::new).toList();
         applicantsSoFar = total;
         Map<Boolean, List<Applicant>> byPhone =
                 applicants.stream().collect(Collectors.partitioningBy(each -> each.number() % ON_A_PHONE_EVERY == 0));
@@ -204,7 +219,8 @@ final class CertificateYears {
     }
 
     private List<TrackedCertificate> onPaper(List<Applicant> applicants) {
-        List<CertificateView> views = desk.onPaper(applicants.stream().map(CertificateYears::certified).toList());
+        List<CertificateView> views = desk.onPaper(
+                applicants.stream().map(CertificateYears::certified).toList());
         return IntStream.range(0, views.size())
                 .mapToObj(index -> track(applicants.get(index), views.get(index), Optional.empty()))
                 .toList();
@@ -237,7 +253,8 @@ final class CertificateYears {
 
     private List<TrackedCertificate> revoke(int total) {
         Instant now = town.now();
-        List<TrackedCertificate> good = new ArrayList<>(issued.stream().filter(each -> each.isGood(now)).toList());
+        List<TrackedCertificate> good =
+                new ArrayList<>(issued.stream().filter(each -> each.isGood(now)).toList());
         Collections.shuffle(good, chance);
         List<TrackedCertificate> chosen = good.subList(0, total - revokedSoFar);
         revokedSoFar = total;
@@ -250,7 +267,8 @@ final class CertificateYears {
     private int qrVersionOf(TrackedCertificate certificate) throws MalformedException {
         String text = certificate.view().paper();
         if (certificate.phone().isPresent()) {
-            text = CertificateHolder.answer(text, certificate.phone().get().key(), Challenge.fresh("landlord"), town.now());
+            text = CertificateHolder.answer(
+                    text, certificate.phone().get().key(), Challenge.fresh("landlord"), town.now());
         }
         try {
             return Encoder.encode(text, ErrorCorrectionLevel.M).getVersion().getVersionNumber();

@@ -5,25 +5,26 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorVerdict;
+import org.tallystick.anchor.AnchorVerdict.Rejected;
+import org.tallystick.anchor.AnchorVerdict.Unconfirmed;
+import org.tallystick.anchor.AnchorVerdict.Witnessed;
 import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryProof;
+import org.tallystick.anchor.notary.NotaryVerdict.Proven;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.NotaryDesk;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
-import java.util.function.Function;
-import org.tallystick.anchor.AnchorVerdict.Rejected;
-import org.tallystick.anchor.AnchorVerdict.Unconfirmed;
-import org.tallystick.anchor.AnchorVerdict.Witnessed;
-import org.tallystick.anchor.notary.NotaryVerdict.Proven;
+
 /** Owners have documents notarized, and put the proofs in a drawer. Years later a stranger checks those. For one thread. */
 final class DocumentYears {
     private final PapersScene scene;
@@ -62,7 +63,8 @@ final class DocumentYears {
     /** One document is the signed next version of last month's. The others go under one root. */
     void live(int month) {
         int due = scene.plan().dueBy(month, scene.plan().documents());
-        List<Applicant> owners = IntStream.range(documents, due).mapToObj(Applicant::new).toList();
+        List<Applicant> owners =
+                IntStream.range(documents, due).mapToObj(Applicant::new).toList();
         documents = due;
         lastVersion = Optional.of(notarize(owners.subList(0, 1), files -> desk.notarizeSigned(files, lastVersion)));
         notarize(owners.subList(1, owners.size()), desk::notarize);
@@ -95,11 +97,15 @@ final class DocumentYears {
     }
 
     private static Bytes withEvidence(NotaryProof proof, AnchorEvidence evidence) throws MalformedException {
-        return proof.withLedgerProof(AnchoredProof.read(proof.ledgerProof()).with(evidence).toBytes()).toBytes();
+        return proof.withLedgerProof(
+                        AnchoredProof.read(proof.ledgerProof()).with(evidence).toBytes())
+                .toBytes();
     }
 
     private static AnchorEvidence evidenceIn(Bytes file) throws MalformedException {
-        return AnchoredProof.read(NotaryProof.read(file).ledgerProof()).evidence().orElseThrow();
+        return AnchoredProof.read(NotaryProof.read(file).ledgerProof())
+                .evidence()
+                .orElseThrow();
     }
 
     private static long heightOf(Proven proven) {
@@ -124,15 +130,21 @@ final class DocumentYears {
             checkTimes(folder, proven);
             spoil(folder);
             if (proven.key().signer().isPresent()) {
-                earlier.ifPresent(before -> scene.verdicts().expect("version follows the earlier", true, proven.follows(before)));
+                earlier.ifPresent(
+                        before -> scene.verdicts().expect("version follows the earlier", true, proven.follows(before)));
                 earlier = Optional.of(proven);
             }
         }
-        scene.verdicts().expect("stamp that was never renewed", true, anchorIn(neverRenewed, verifier) instanceof Unconfirmed);
+        scene.verdicts()
+                .expect("stamp that was never renewed", true, anchorIn(neverRenewed, verifier) instanceof Unconfirmed);
         AnchorVerifier sceptic = AnchorVerifier.trusting(WitnessTrust.NONE);
-        scene.verdicts().expect("authority not trusted", true, anchorIn(drawer.get(0).file(), sceptic) instanceof Unconfirmed);
-        Bytes backdated = withEvidence(NotaryProof.read(drawer.get(drawer.size() - 1).file()), evidenceIn(drawer.get(0).file()));
-        scene.verdicts().expect("late proof with an early anchor", true, anchorIn(backdated, verifier) instanceof Rejected);
+        scene.verdicts()
+                .expect("authority not trusted", true, anchorIn(drawer.get(0).file(), sceptic) instanceof Unconfirmed);
+        Bytes backdated = withEvidence(
+                NotaryProof.read(drawer.get(drawer.size() - 1).file()),
+                evidenceIn(drawer.get(0).file()));
+        scene.verdicts()
+                .expect("late proof with an early anchor", true, anchorIn(backdated, verifier) instanceof Rejected);
         figures.mustReach("documents", found, scene.plan().documents());
         figures.note("roots", drawer.size());
     }
@@ -150,11 +162,16 @@ final class DocumentYears {
 
     /** A stamp has whole seconds, and may add its accuracy; a block's time is that of the validators. */
     private void checkTimes(Folder folder, Proven proven) throws MalformedException {
-        scene.verdicts().expect("time of the ledger", true, isAbout(proven.entry().time(), folder.asked(), folder.answered()));
+        scene.verdicts()
+                .expect("time of the ledger", true, isAbout(proven.entry().time(), folder.asked(), folder.answered()));
         AnchorVerdict verdict = verifier.verify(proven.ledger(), evidenceIn(folder.file()), town.now());
         boolean isRight = verdict instanceof Witnessed witnessed
                 && isAbout(witnessed.existedBy(), folder.asked(), anchors.witnessedBy(heightOf(proven)));
-        scene.verdicts().expect("existed no later than", "the first anchor after it", isRight ? "the first anchor after it" : verdict.lines());
+        scene.verdicts()
+                .expect(
+                        "existed no later than",
+                        "the first anchor after it",
+                        isRight ? "the first anchor after it" : verdict.lines());
     }
 
     private static boolean isAbout(Instant time, Instant earliest, Instant latest) {
@@ -165,7 +182,11 @@ final class DocumentYears {
     private void spoil(Folder folder) throws MalformedException {
         NotaryProof proof = NotaryProof.read(folder.file());
         List<NotarizedFile> first = List.of(folder.owners().get(0).lease());
-        scene.verdicts().expect("proof cut to one document", Optional.of(first), proven(proof.only(first).toBytes()).map(Proven::files));
+        scene.verdicts()
+                .expect(
+                        "proof cut to one document",
+                        Optional.of(first),
+                        proven(proof.only(first).toBytes()).map(Proven::files));
         NotaryProof late = NotaryProof.prepare(first, proof.key().signer()).withLedgerProof(proof.ledgerProof());
         scene.verdicts().expect("other files with an old proof", Optional.empty(), proven(late.toBytes()));
     }

@@ -11,6 +11,7 @@ import org.tallystick.certificates.IssuedCertificate;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.examples.municipality.Town;
+
 /** Has copied the file of an issuer's key, and signs what it likes with dates of its choice. For one thread. */
 final class KeyThief {
     private final Landlord landlord;
@@ -39,13 +40,16 @@ final class KeyThief {
     private void sign(int serial, Map<String, String> values, Instant date) {
         IssuedCertificate forged = issuer.issue(
                 serial,
-                new CertificateIssuer.Request(kind, values, Optional.empty(), date.atZone(Town.ZONE), issuer.latestEnd(kind, date)));
+                new CertificateIssuer.Request(
+                        kind, values, Optional.empty(), date.atZone(Town.ZONE), issuer.latestEnd(kind, date)));
         forgeries.addAll(List.of(forged.paper(), forged.sdJwt()));
     }
 
     /** How many of its codes the landlord's present knowledge accepts. Until the theft is reported, nothing tells them apart. */
     long accepted(Instant now) {
-        return forgeries.stream().filter(text -> landlord.knowledge().check(text, now).isValid()).count();
+        return forgeries.stream()
+                .filter(text -> landlord.knowledge().check(text, now).isValid())
+                .count();
     }
 
     /** Shows all forgeries to a landlord who knows of the theft. */

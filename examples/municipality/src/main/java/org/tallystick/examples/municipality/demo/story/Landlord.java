@@ -15,9 +15,10 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
-import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
+
 /** Checks certificates offline, with the knowledge that it has fetched last, and measures that. For one thread. */
 final class Landlord {
     private static final int DAMAGED_PLACES = 20;
@@ -85,7 +86,8 @@ final class Landlord {
             for (CodeForm form : CodeForm.values()) {
                 Status expected = certificate.expected(form, now);
                 CertificateVerdict verdict = checks.of(() -> knowledge.check(certificate.text(form), now));
-                boolean isAltered = verdict.isValid() && !verdict.shown().orElseThrow().values().equals(certificate.values());
+                boolean isAltered = verdict.isValid()
+                        && !verdict.shown().orElseThrow().values().equals(certificate.values());
                 String name = (form + " " + expected).toLowerCase(Locale.ROOT).replace('_', ' ');
                 scene.verdicts().expect(name, expected, isAltered ? "other values" : verdict.status());
             }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
-import java.util.concurrent.atomic.AtomicLong;
+
 /** Ten years of certificates, documents and anchors, month by month. {@code docs/papers-story.md} tells what happens. */
 public final class PapersDecade {
     private static final Duration MONTH = Duration.ofHours(8_766).dividedBy(12);
@@ -49,7 +50,8 @@ public final class PapersDecade {
     public static StoryFigures live(Path directory, PapersPlan plan, Consumer<String> reader) throws IOException {
         Stopwatch duration = new Stopwatch();
         try (MadeUpTown town = new MadeUpTown(directory, plan.cast(), Set.of())) {
-            Consumer<String> log = line -> reader.accept(String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
+            Consumer<String> log = line -> reader.accept(
+                    String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
             PapersScene scene = new PapersScene(town, plan, new Verdicts(), log);
             AnchorYears anchors = new AnchorYears(scene);
             town.giveEachAGateway();
@@ -96,17 +98,24 @@ public final class PapersDecade {
         documents.checkOffline(figures);
         scene.verdicts().report(figures);
         search.inFiles(town.directory());
-        figures.mustBeZero("personal_data_found", search.findings().values().stream().mapToLong(Long::longValue).sum());
+        figures.mustBeZero(
+                "personal_data_found",
+                search.findings().values().stream().mapToLong(Long::longValue).sum());
         figures.note("personal_data_places", search.findings());
         return figures;
     }
 
     /** Also the plain hash of each document, since that lets a reader confirm a guess. */
     private TextSearch personalData() {
-        List<Applicant> all = IntStream.range(0, Math.max(plan.certificates(), plan.documents())).mapToObj(Applicant::new).toList();
-        TextSearch search = new TextSearch(Stream.concat(MadeUpTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData)).toList());
+        List<Applicant> all = IntStream.range(0, Math.max(plan.certificates(), plan.documents()))
+                .mapToObj(Applicant::new)
+                .toList();
+        TextSearch search = new TextSearch(
+                Stream.concat(MadeUpTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData))
+                        .toList());
         all.forEach(applicant -> search.add(applicant.lease().digest().toBytes()));
-        boolean finds = search.count(all.get(0).address()) > 0 && search.count(all.get(0).lease().digest().toBytes()) > 0;
+        boolean finds = search.count(all.get(0).address()) > 0
+                && search.count(all.get(0).lease().digest().toBytes()) > 0;
         scene.verdicts().expect("the search finds planted data", true, finds);
         return search;
     }
@@ -121,7 +130,9 @@ public final class PapersDecade {
         if (month == 1) {
             documents.anchorTheFirst();
         } else if (month % 12 == 11) {
-            scene.log().accept(plan.dueBy(month, plan.certificates()) + " certificates and " + plan.dueBy(month, plan.documents()) + " documents so far");
+            scene.log()
+                    .accept(plan.dueBy(month, plan.certificates()) + " certificates and "
+                            + plan.dueBy(month, plan.documents()) + " documents so far");
         }
     }
 
@@ -151,13 +162,24 @@ public final class PapersDecade {
         List<Ledger> nodes = town.running().stream().map(town::node).toList();
         nodes.forEach(node -> Patience.await("the last block", () -> node.head().height() >= head.height()));
         boolean rootsEqual = nodes.stream()
-                .map(node -> node.chain().block(head.height()).join().orElseThrow().block().header().stateRoot())
+                .map(node -> node.chain()
+                        .block(head.height())
+                        .join()
+                        .orElseThrow()
+                        .block()
+                        .header()
+                        .stateRoot())
                 .allMatch(head.stateRoot()::equals);
         List<Validator> present = town.ledger().config().validators().validators();
         long replaced = town.ledger().genesis().config().validators().validators().stream()
-                .filter(first -> present.stream().noneMatch(now -> now.key().equals(first.key()) || now.node().equals(first.node())))
+                .filter(first -> present.stream()
+                        .noneMatch(now ->
+                                now.key().equals(first.key()) || now.node().equals(first.node())))
                 .count();
-        long pruned = nodes.stream().mapToLong(node -> Math.max(0, node.chain().firstKept() - 1)).min().orElseThrow();
+        long pruned = nodes.stream()
+                .mapToLong(node -> Math.max(0, node.chain().firstKept() - 1))
+                .min()
+                .orElseThrow();
         figures.mustReach("validators_replaced", replaced, plan.successors());
         figures.note("blocks", head.height());
         figures.mustReach("blocks_that_no_node_keeps", pruned, head.height() > 4 * Retention.MIN_BLOCKS ? 1 : 0);

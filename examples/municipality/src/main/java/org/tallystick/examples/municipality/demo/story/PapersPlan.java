@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.tallystick.examples.municipality.demo.Cast;
 import org.tallystick.examples.municipality.demo.Cast.CastMember;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+
 /**
  * The size of the story of papers. Terms are shares of its length, so a short story has all the events of a long one.
  *
@@ -16,7 +17,8 @@ public record PapersPlan(int months, int certificates, int revoked, int document
     public static final PapersPlan FULL = new PapersPlan(120, 5_000, 200, 10_000, 4);
 
     /** The first validators, in the order in which they leave. */
-    static final List<String> FOUNDERS = List.of(MadeUpTown.NEIGHBOUR, MadeUpTown.FOUNDATION, "archive", MadeUpTown.TOWN);
+    static final List<String> FOUNDERS =
+            List.of(MadeUpTown.NEIGHBOUR, MadeUpTown.FOUNDATION, "archive", MadeUpTown.TOWN);
 
     private static final List<String> SUCCESSORS = List.of("province", "water-board", "library", "university");
     private static final double DAYS_A_MONTH = 365.25 / 12;
@@ -33,7 +35,8 @@ public record PapersPlan(int months, int certificates, int revoked, int document
 
     /** The town, which runs papers only, and plain nodes. */
     Cast cast() {
-        CastMember town = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR).withPapers(MadeUpTown.OFFICERS);
+        CastMember town = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR)
+                .withPapers(MadeUpTown.OFFICERS);
         Stream<CastMember> others = Stream.concat(FOUNDERS.stream(), latecomers().stream())
                 .filter(id -> !id.equals(town.id()))
                 .map(id -> CastMember.plain(id, id, MadeUpTown.TOWN));

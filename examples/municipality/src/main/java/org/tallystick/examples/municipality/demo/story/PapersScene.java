@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.proof.LightClient;
+
 /**
  * What the parts of the story of papers share.
  *

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+
 /** Measures how long each run of some work takes. For one thread. */
 final class Timings {
     private final List<Long> nanos = new ArrayList<>();

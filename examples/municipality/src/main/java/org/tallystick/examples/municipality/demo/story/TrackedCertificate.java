@@ -1,13 +1,14 @@
 package org.tallystick.examples.municipality.demo.story;
 
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.Base64;
 import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
+import tools.jackson.databind.json.JsonMapper;
+
 /**
  * A certificate in its holder's hands, with what the story has done to it. From that alone follows the verdict that it must get.
  * For one thread at a time.
@@ -33,7 +34,12 @@ final class TrackedCertificate {
      *
      * @param values what it must say, with the derived answers
      */
-    TrackedCertificate(Applicant applicant, CertificateView view, Map<String, String> values, Optional<HeldCertificate> phone, Instant keyExpires) {
+    TrackedCertificate(
+            Applicant applicant,
+            CertificateView view,
+            Map<String, String> values,
+            Optional<HeldCertificate> phone,
+            Instant keyExpires) {
         this.applicant = applicant;
         this.view = view;
         this.values = values;
@@ -64,7 +70,10 @@ final class TrackedCertificate {
     /** Its place in the status list, as a wallet reads it from the token's payload. */
     int index() {
         byte[] payload = Base64.getUrlDecoder().decode(view.sdJwt().split("\\.", 3)[1]);
-        return JsonMapper.shared().readTree(payload).at("/status/status_list/idx").intValue();
+        return JsonMapper.shared()
+                .readTree(payload)
+                .at("/status/status_list/idx")
+                .intValue();
     }
 
     /** Wallets know no vouchers, and their list has all of an expired key revoked. */

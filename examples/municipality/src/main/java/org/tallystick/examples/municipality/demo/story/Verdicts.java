@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.model.Bytes;
+
 /** Compares each verdict with the one that the story expects, case by case. Safe for use by several threads. */
 final class Verdicts {
     private static final int MAX_DESCRIBED = 20;
@@ -33,7 +34,8 @@ final class Verdicts {
 
     /** Adds how many there were, of which cases, and which were wrong. */
     synchronized void report(StoryFigures figures) {
-        figures.note("verdicts", cases.values().stream().mapToLong(Long::longValue).sum());
+        figures.note(
+                "verdicts", cases.values().stream().mapToLong(Long::longValue).sum());
         figures.mustBeZero("wrong_verdicts", wrong);
         figures.note("first_wrong_verdicts", List.copyOf(described));
         figures.note("cases", new TreeMap<>(cases));

@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.MadeUpAuthority.Behaviour;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.EnumSet;
 
 class PapersPlanTest {
     private static final PapersPlan FULL = PapersPlan.FULL;
@@ -37,7 +37,8 @@ class PapersPlanTest {
     void everyStoryBeginsWithTwoMonthsWithoutAnOutage() {
         for (int months = 12; months <= FULL.months(); months++) {
             PapersPlan plan = PapersPlan.ofMonths(months);
-            assertThat(List.of(AnchorYears.behaviourIn(0, plan), AnchorYears.behaviourIn(1, plan))).containsOnly(Behaviour.HONEST);
+            assertThat(List.of(AnchorYears.behaviourIn(0, plan), AnchorYears.behaviourIn(1, plan)))
+                    .containsOnly(Behaviour.HONEST);
         }
     }
 }

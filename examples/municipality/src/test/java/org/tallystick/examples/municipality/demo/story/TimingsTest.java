@@ -1,9 +1,10 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class TimingsTest {
     @Test

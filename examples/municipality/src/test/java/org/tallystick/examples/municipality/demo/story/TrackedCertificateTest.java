@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +13,8 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateLine;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
-import org.tallystick.model.Hash;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
+import org.tallystick.model.Hash;
 
 class TrackedCertificateTest {
     private static final Instant NOW = Instant.parse("2031-03-01T12:00:00Z");
@@ -27,7 +27,8 @@ class TrackedCertificateTest {
     private static CertificateView view() {
         Wording title = new Wording("Uittreksel", "Extract");
         CertificateLine line = new CertificateLine(Hash.ZERO, "", title, false, NOW, END, CertificateStanding.VALID);
-        return new CertificateView(line, new CertificateKind(1, 1, true, "extract", title, List.of(), 1), Map.of(), 1, "", "");
+        return new CertificateView(
+                line, new CertificateKind(1, 1, true, "extract", title, List.of(), 1), Map.of(), 1, "", "");
     }
 
     private List<Status> bothForms(Instant at) {

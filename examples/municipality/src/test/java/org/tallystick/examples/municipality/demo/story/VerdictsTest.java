@@ -1,8 +1,9 @@
 package org.tallystick.examples.municipality.demo.story;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateVerdict.Status;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class VerdictsTest {
     @Test
