@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testkit.LongRun;
 import tools.jackson.databind.json.JsonMapper;
 
+@LongRun
 class PapersDecadeIT {
     /** Every event of the story, in twelve months with little work. */
     @Test
