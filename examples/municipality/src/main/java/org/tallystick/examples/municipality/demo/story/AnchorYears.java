@@ -22,7 +22,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
-import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.contracts.certificate.CertificateRecords;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.demo.MadeUpAnchoring;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
@@ -144,7 +144,7 @@ final class AnchorYears {
             town.advance(Duration.ofHours(25));
             town.ledger()
                     .account(town.governorKey(MadeUpTown.FOUNDATION))
-                    .call(new Certificates.Refresh())
+                    .call(new CertificateRecords.Refresh())
                     .join();
             end();
         }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.tallystick.certificates.CertificateIssuer;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.IssuedCertificate;
+import org.tallystick.contracts.certificate.CertificateRecords;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
-import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.examples.municipality.Town;
 
 /** Has copied the file of an issuer's key, and signs what it likes with dates of its choice. For one thread. */
@@ -31,7 +31,7 @@ final class KeyThief {
      * @param honest of the stolen key
      */
     void forge(Map<String, String> values, List<TrackedCertificate> honest, Instant now) {
-        sign(Certificates.LIST_SIZE - 1, values, now);
+        sign(CertificateRecords.LIST_SIZE - 1, values, now);
         for (int serial = 0; serial < honest.size(); serial++) {
             sign(serial, values, honest.get(serial).view().line().issuedAt());
         }
