@@ -69,7 +69,8 @@ function requestCard(entry) {
     return card(worded(title), news, buttons({ label: t('mine.remove'), run: () => remove(entry) }));
   }
   const next = privateKey ? [el('p', t('mine.comeToCounter')), codeBlock(code)] : el('p', t('mine.waitsForPost'));
-  return card(worded(title), next, buttons({ label: t('mine.lookAgain'), run: () => redraw() }));
+  const lookAgain = () => update(entry).then(() => redraw());
+  return card(worded(title), next, buttons({ label: t('mine.lookAgain'), run: lookAgain }));
 }
 
 /**

@@ -94,6 +94,9 @@ export async function ask({ name: kind, title }, claim, holderKey) {
 export async function update(entry) {
   const client = await townClient();
   const { outcome, certificate } = await read('CollectCertificate', { request: entry.id }, client);
+  if (outcome === 'WAITING') {
+    return entry; // not stored, since a slow answer must not overwrite a later one
+  }
   const updated = await keep({ ...entry, outcome, certificate: certificate ?? undefined });
   if (certificate) {
     installForOfflineUse().catch(() => undefined); // without it the page only needs a connection to open
