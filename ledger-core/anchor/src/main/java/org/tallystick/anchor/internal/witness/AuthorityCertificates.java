@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.Provider;
+import java.security.PublicKey;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertStore;
@@ -14,6 +15,9 @@ import java.security.cert.PKIXCertPathBuilderResult;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.DSAKey;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.RSAKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,6 +51,8 @@ public final class AuthorityCertificates {
     public static final AuthorityCertificates NONE = new AuthorityCertificates(List.of());
 
     private static final int MAX_INTERMEDIATES = 3;
+    private static final int MIN_RSA_BITS = 2048;
+    private static final int MIN_CURVE_BITS = 256;
     private static final Set<ASN1ObjectIdentifier> BROKEN_DIGESTS = Set.of(
             PKCSObjectIdentifiers.md2,
             PKCSObjectIdentifiers.md4,
@@ -111,7 +117,8 @@ public final class AuthorityCertificates {
         Set<TrustAnchor> issuers = new HashSet<>();
         for (X509CertificateHolder anchor : anchors) {
             X509Certificate converted = convert(anchor);
-            if (converted.getBasicConstraints() >= 0) { // a pinned authority vouches for no other
+            boolean isIssuer = converted.getBasicConstraints() >= 0; // a pinned authority vouches for no other
+            if (isIssuer && mayVouch(anchor)) {
                 issuers.add(new TrustAnchor(converted, null));
             }
         }
@@ -142,12 +149,14 @@ public final class AuthorityCertificates {
         try {
             PKIXCertPathBuilderResult path = (PKIXCertPathBuilderResult)
                     CertPathBuilder.getInstance("PKIX", provider()).build(parameters);
+            X509Certificate anchor = path.getTrustAnchor().getTrustedCert();
             List<X509CertificateHolder> chain = new ArrayList<>();
             for (Certificate link : path.getCertPath().getCertificates()) {
                 chain.add(new JcaX509CertificateHolder((X509Certificate) link));
             }
-            chain.add(new JcaX509CertificateHolder(path.getTrustAnchor().getTrustedCert()));
-            return Optional.of(chain);
+            int intermediates = chain.size() - 1; // the builder ignores the anchor's own limit on them
+            chain.add(new JcaX509CertificateHolder(anchor));
+            return intermediates <= anchor.getBasicConstraints() ? Optional.of(chain) : Optional.empty();
         } catch (CertPathBuilderException e) {
             return Optional.empty();
         }
@@ -158,15 +167,30 @@ public final class AuthorityCertificates {
                 || certificates.stream().noneMatch(other -> other.getSubject().equals(certificate.getIssuer()));
     }
 
-    /** A certificate that is meant for other purposes only, or signed over a broken hash, carries no trust. */
-    private static boolean mayBeLink(X509CertificateHolder certificate) {
-        ExtendedKeyUsage purposes = ExtendedKeyUsage.fromExtensions(certificate.getExtensions());
+    private boolean mayBeLink(X509CertificateHolder certificate) throws GeneralSecurityException {
         AlgorithmIdentifier digest =
                 new DefaultDigestAlgorithmIdentifierFinder().find(certificate.getSignatureAlgorithm());
+        return mayVouch(certificate) && (digest == null || !BROKEN_DIGESTS.contains(digest.getAlgorithm()));
+    }
+
+    /** A certificate that is meant for other purposes only, or has a weak key, carries no trust. */
+    private boolean mayVouch(X509CertificateHolder certificate) throws GeneralSecurityException {
+        ExtendedKeyUsage purposes = ExtendedKeyUsage.fromExtensions(certificate.getExtensions());
         boolean forStamps = purposes == null
                 || purposes.hasKeyPurposeId(KeyPurposeId.id_kp_timeStamping)
                 || purposes.hasKeyPurposeId(KeyPurposeId.anyExtendedKeyUsage);
-        return forStamps && (digest == null || !BROKEN_DIGESTS.contains(digest.getAlgorithm()));
+        return forStamps && hasStrongKey(certificate);
+    }
+
+    boolean hasStrongKey(X509CertificateHolder certificate) throws GeneralSecurityException {
+        PublicKey key = convert(certificate).getPublicKey();
+        if (key instanceof RSAKey rsa) {
+            return rsa.getModulus().bitLength() >= MIN_RSA_BITS;
+        }
+        if (key instanceof ECKey curve) {
+            return curve.getParams().getOrder().bitLength() >= MIN_CURVE_BITS;
+        }
+        return !(key instanceof DSAKey);
     }
 
     private X509Certificate convert(X509CertificateHolder certificate) throws GeneralSecurityException {

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
  * rests on the words of an error: they differ between nodes, and "nonce too low" can mean success.
  */
 public final class EthereumWitness implements Witness {
-    /** How long a transaction may wait before another is signed. With the fee limit this bounds what a lying node costs. */
+    /** How long a transaction may wait before another is signed. A node that hides receipts cannot shorten it. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private static final Duration SLOT = Duration.ofSeconds(12);

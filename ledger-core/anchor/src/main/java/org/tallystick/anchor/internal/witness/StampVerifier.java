@@ -122,7 +122,11 @@ public final class StampVerifier {
         return new Confirmed(nameOf(signer), latestTime(token.getTimeStampInfo()), expires);
     }
 
-    private static void requireFit(TimeStampToken token, X509CertificateHolder signer) throws TSPException {
+    private void requireFit(TimeStampToken token, X509CertificateHolder signer)
+            throws TSPException, GeneralSecurityException {
+        if (!trusted.hasStrongKey(signer)) {
+            throw new TSPException("its key is too weak");
+        }
         ASN1ObjectIdentifier signedDigest = token.toCMSSignedData()
                 .getSignerInfos()
                 .iterator()

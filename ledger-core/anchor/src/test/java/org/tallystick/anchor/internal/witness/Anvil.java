@@ -17,16 +17,16 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Foundry's local Ethereum node. It makes blocks only on request, and finalizes all but the last two. */
-final class Anvil implements AutoCloseable {
-    static final long CHAIN_ID = 31337;
+public final class Anvil implements AutoCloseable {
+    public static final long CHAIN_ID = 31337;
 
     private static final Pattern LISTENING = Pattern.compile("Listening on (127\\.0\\.0\\.1:\\d+)\\R");
 
-    final URI address;
+    public final URI address;
     private final Process process;
     private final HttpEndpoint endpoint;
 
-    Anvil(Path directory) throws IOException {
+    public Anvil(Path directory) throws IOException {
         Path log = directory.resolve("anvil.log");
         process = new ProcessBuilder(
                         "anvil",
@@ -61,11 +61,11 @@ final class Anvil implements AutoCloseable {
         return endpoint;
     }
 
-    void mine(int blocks) throws IOException {
+    public void mine(int blocks) throws IOException {
         call("anvil_mine", EthereumNode.hex(blocks));
     }
 
-    void fund(Bytes account) throws IOException {
+    public void fund(Bytes account) throws IOException {
         call("anvil_setBalance", EthereumNode.hex(account), EthereumNode.hex(1_000_000_000_000_000_000L));
     }
 

@@ -20,6 +20,7 @@ import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.oiw.OIWObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
@@ -90,6 +91,16 @@ class AuthorityCertificatesTest {
                 .isEmpty();
         assertThat(chain(trusting(root), 2025, forServers.issue("own", 2040, stamping()), forServers))
                 .isEmpty();
+    }
+
+    @Test
+    void theLimitsInARootHoldToo() throws Exception {
+        TestAuthority flat = selfSigned(
+                "root", "root", 2040, Extension.create(Extension.basicConstraints, true, new BasicConstraints(0)));
+        TestAuthority forServers = selfSigned("root", "root", 2040, ca(), purpose(KeyPurposeId.id_kp_serverAuth));
+
+        assertThat(chain(trusting(flat), 2025, signer, middle)).isEmpty();
+        assertThat(chain(trusting(forServers), 2025, signer, middle)).isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.anchor.MadeUpAuthority;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.anchor.WitnessTrust;
@@ -87,6 +88,19 @@ class OpenSslStampIT {
                 .contains("a hash other than");
         assertThat(((Progress.Failed) ask("signer_digest = sha256\ndigests = sha512", read("tsa.pem"))).reason())
                 .contains("status 2", "not supported");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa:1024", "ec -pkeyopt ec_paramgen_curve:P-224"})
+    void aWeakKeyOfTheAuthorityOrOfItsRootCountsForNothing(String weak) throws IOException {
+        certify("tsa", weak + STAMPING);
+        assertThat(((Progress.Failed) ask("signer_digest = sha256", read("tsa.pem"))).reason())
+                .contains("too weak");
+
+        certify("root", weak + AS_CA);
+        certify("tsa", P256 + STAMPING + " -CA root.pem -CAkey root.key");
+        assertThat(((Progress.Failed) ask("signer_digest = sha256", read("root.pem"))).reason())
+                .contains("no chain");
     }
 
     @Test
