@@ -31,7 +31,7 @@ public final class WitnessTask extends AnchorTask {
     private final AttemptFile file;
     private final RenewalWatch renewals;
     private final AtomicLong stamps = new AtomicLong();
-    private ClockPause asked = ClockPause.NONE;
+    private volatile ClockPause asked = ClockPause.NONE;
     private volatile long anchored;
     private volatile Optional<Instant> waitingSince = Optional.empty();
     private volatile Optional<Path> quarantined = Optional.empty();
@@ -73,6 +73,13 @@ public final class WitnessTask extends AnchorTask {
         }
         waitingSince = Optional.empty();
         return ledger.isRunning() && handIn(attempt.get(), standing);
+    }
+
+    /** Also ends the pause that the witness has asked for. */
+    @Override
+    public void hurry() {
+        super.hurry();
+        asked = ClockPause.NONE;
     }
 
     private boolean begin(Anchors.Standing standing) throws IOException, InterruptedException {

@@ -148,6 +148,9 @@ class WitnessTaskTest {
 
         assertThat(statesGiven).hasSize(2);
         assertThat(warnings(task)).contains("chain is slow", "31 minutes");
+        task.hurry();
+        settle(task);
+        assertThat(statesGiven).hasSize(3);
     }
 
     @Test
