@@ -92,6 +92,15 @@ function readHistory(note) {
   return { chainId, size: Number(size), root: toHex(rootBytes) };
 }
 
+/**
+ * The history that an anchor speaks of. Nothing is verified.
+ * @param {Uint8Array} encoded from `splitAnchor`
+ * @throws {LedgerError} MALFORMED
+ */
+export function historyIn(encoded) {
+  return readHistory(ByteReader.whole(encoded, readEvidence).checkpoint);
+}
+
 /** @param {Evidence} evidence */
 async function checkRenewedTrees({ receipts, renewals }) {
   const earlier = [...receipts];

@@ -1,5 +1,5 @@
 // Verifies a proof file, in the steps of "Proof file" in docs/reference/formats.md.
-import { checkAnchor, splitAnchor } from './anchors.js';
+import { checkAnchor, historyIn, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
 import { LedgerError, check, checkProven } from './errors.js';
@@ -216,19 +216,27 @@ export async function verifyProof(
 }
 
 /**
- * Gives a proof, however old, the earliest anchor that covers its block, with the renewals that there are now.
+ * Gives a proof, however old, the earliest anchor that covers its block, or the renewals of the one that it has.
  * @param {Client} client whose trust counts
- * @param {Uint8Array} file a proof; an anchor that it has is replaced
+ * @param {Uint8Array} file a proof
  * @param {{above?: number | string}} [options] `above` passes over the anchors of up to that size
  * @returns {Promise<Proof>} with the `anchor`, and the new `file`
- * @throws {LedgerError} NOT_ANCHORED_YET; ANCHOR_UNAVAILABLE if this node cannot ever give one; or as `verifyProof` does
+ * @throws {LedgerError} NOT_ANCHORED_YET; ANCHOR_UNAVAILABLE if this node cannot give one; OTHER_ANCHOR if the ledger does not
+ *   have the anchor of the file, which is then evidence; or as `verifyProof` does
  */
 export async function addAnchor(client, file, { above = 0 } = {}) {
-  const { proof } = splitAnchor(file);
+  const { proof, anchor: kept } = splitAnchor(file);
   const { height } = await verifyProof(client.genesis, proof, client.trust);
-  const anchor = await client.bytes(`/v1/proofs/anchors/${height}?above=${Number(above)}`);
-  const anchored = await verifyProof(client.genesis, join(proof, anchor), client.trust);
+  const own = kept && historyIn(kept);
+  const isRenewal = own !== null && own.size > Number(above);
+  const fetched = await client.bytes(`/v1/proofs/anchors/${height}?above=${isRenewal ? own.size - 1 : Number(above)}`);
+  const anchored = await verifyProof(client.genesis, join(proof, fetched), client.trust);
   checkProven(anchored.anchor, 'the gateway has sent no anchor');
+  check(
+    !isRenewal || anchored.anchor.root === own.root,
+    'this ledger does not have the anchor that the file has',
+    'OTHER_ANCHOR',
+  );
   return anchored;
 }
 

@@ -1,4 +1,4 @@
-// Checks signatures whose algorithm and key are named as in X.509: ECDSA and RSA with SHA-2, and Ed25519.
+// Checks signatures whose algorithm and key are named as in X.509: ECDSA and RSA, with SHA-2.
 import { join, toHex } from './bytes.js';
 import { Tag, contentOf, numberOf, objectIdOf, partsOf, partsOfField, readDer } from './der.js';
 import { check } from './errors.js';
@@ -19,6 +19,7 @@ const CURVES = {
   '1.3.132.0.35': { namedCurve: 'P-521', size: 66 },
 };
 
+const SHA_1 = '1.3.14.3.2.26';
 const RSA = 'RSASSA-PKCS1-v1_5';
 const MIN_RSA_BITS = 2_048;
 
@@ -32,7 +33,6 @@ const ALGORITHMS = {
   '1.2.840.113549.1.1.11': { name: RSA, hash: 'SHA-256' },
   '1.2.840.113549.1.1.12': { name: RSA, hash: 'SHA-384' },
   '1.2.840.113549.1.1.13': { name: RSA, hash: 'SHA-512' },
-  '1.3.101.112': { name: 'Ed25519' },
 };
 
 /**
@@ -49,10 +49,12 @@ function lookUp(known, objectId) {
 /**
  * @param {DerValue} algorithm an AlgorithmIdentifier
  * @returns {string} the name that Web Crypto has for it
- * @throws {LedgerError} UNSUPPORTED, also for SHA-1
+ * @throws {LedgerError} UNSUPPORTED; MALFORMED for SHA-1
  */
 export function hashNameOf(algorithm) {
-  return lookUp(HASHES, partsOf(algorithm)[0]);
+  const [id] = partsOf(algorithm);
+  check(objectIdOf(id) !== SHA_1, 'SHA-1 is broken');
+  return lookUp(HASHES, id);
 }
 
 /**

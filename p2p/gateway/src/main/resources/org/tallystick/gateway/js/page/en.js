@@ -115,6 +115,7 @@ export const EN = {
   'problem.BAD_PROOF': 'The proof does not hold. Do not trust what this node shows.',
   'problem.BAD_CHECKPOINT': 'This file is not the checkpoint that you mean. Nothing has changed.',
   'problem.BAD_PROOF_FILE': 'This file proves nothing about this ledger.',
+  'problem.OTHER_ANCHOR': 'This ledger does not have the anchor of your file. Keep the file.',
   'problem.BAD_AUTHORITY': 'This file has no certificate in the format PEM.',
   'problem.NOT_ANCHORED_YET': 'No witness has fixed this block yet. Try again after the next anchor.',
   'problem.ANCHOR_UNAVAILABLE': 'This node lacks that part of the history. Ask at another node.',

@@ -116,6 +116,7 @@ export const NL = {
   'problem.BAD_PROOF': 'Het bewijs klopt niet. Vertrouw niet wat deze node toont.',
   'problem.BAD_CHECKPOINT': 'Dit bestand is niet het controlepunt dat u bedoelt. Er is niets gewijzigd.',
   'problem.BAD_PROOF_FILE': 'Dit bestand bewijst niets over dit grootboek.',
+  'problem.OTHER_ANCHOR': 'Dit grootboek heeft het anker van uw bestand niet. Bewaar het bestand.',
   'problem.BAD_AUTHORITY': 'Dit bestand bevat geen certificaat in het formaat PEM.',
   'problem.NOT_ANCHORED_YET': 'Nog geen getuige heeft dit blok vastgelegd. Probeer het na het volgende anker.',
   'problem.ANCHOR_UNAVAILABLE': 'Deze node mist dat deel van de geschiedenis. Vraag het bij een andere.',
