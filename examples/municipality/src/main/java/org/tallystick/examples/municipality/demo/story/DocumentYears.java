@@ -83,9 +83,9 @@ final class DocumentYears {
         scene.verdicts().expect("anchor added early", true, anchorIn(neverRenewed, verifier) instanceof Witnessed);
     }
 
-    /** Adds the anchor to each old proof, from all running nodes in turn. */
+    /** Adds the anchor to each old proof, from each of the first nodes in turn. One that began with a snapshot cannot. */
     void anchorAll() throws MalformedException {
-        List<String> nodes = town.running();
+        List<String> nodes = PapersPlan.FOUNDERS;
         for (int index = 0; index < drawer.size(); index++) {
             Folder folder = drawer.get(index);
             drawer.set(index, folder.with(anchored(folder.file(), town.node(nodes.get(index % nodes.size())))));
