@@ -64,7 +64,11 @@ final class CheckProofCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
     private Path file;
 
-    @Parameters(index = "1..*", paramLabel = "DOCUMENT", description = "Files to compare with a notary's proof.")
+    @Option(
+            names = "--files",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Files to compare with a notary's proof.")
     private List<Path> documents = new ArrayList<>();
 
     @Option(

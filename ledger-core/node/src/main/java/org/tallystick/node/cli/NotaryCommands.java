@@ -107,7 +107,7 @@ final class NotaryCommands {
             }
             String text = "The ledger has recorded " + count(prepared) + " under the root " + prepared.root()
                     + ".\nKeep " + target
-                    + " with them: it is the only proof. tallystick check-proof checks it without a node.";
+                    + " with them: it is the only proof. tallystick check-proof --files checks them without a node.";
             return Reply.ok(text).with("file", target).with("root", prepared.root());
         }
 

@@ -20,7 +20,7 @@ enum ProofVerdict {
     ERASED(0, "the erasure is COMPLETE."),
     EXISTED(0, "each file that you named EXISTED when the notary recorded it, and is unchanged."),
     FILE_DIFFERS(1, "a file that you named is NOT PROVEN."),
-    NOT_COMPARED(4, "the proof is valid, but NO FILE WAS COMPARED; name the files after the proof."),
+    NOT_COMPARED(4, "the proof is valid, but NO FILE WAS COMPARED; name them with --files."),
     NO_EFFECT(4, "a call in this file did NOT succeed, and had no effect."),
     NO_OUTCOME(4, "this file does NOT show whether its call succeeded."),
     NO_RECEIPT(4, "this file names an erasure order, but is NOT the whole receipt of one."),
