@@ -45,9 +45,16 @@ function comparisonOffer(anchor) {
 }
 
 /** @param {Proof} proof */
-function contents({ transactions, values }) {
-  const counts = { transactions: number(transactions.length), values: number(values.length) };
-  return el('p', phrase('proof.fileContents', counts));
+function contents({ transactions, receipts, values }) {
+  const lines = transactions.map(({ id }) => {
+    const transaction = { id: el('code', id) };
+    const hasOutcome = receipts.some((receipt) => receipt.id === id);
+    return hasOutcome ? phrase('proof.fileTransaction', transaction) : phrase('proof.fileNoOutcome', transaction);
+  });
+  if (values.length > 0) {
+    lines.push(phrase('proof.fileValues', { count: number(values.length) }));
+  }
+  return lines.map((line) => el('p', line));
 }
 
 /** @param {File} file */
