@@ -56,7 +56,7 @@ final class CertificateYears {
     private int applicantsSoFar;
     private int revokedSoFar;
     private AdmittedKey key; // the one that signs; null before open
-    private int qrVersion;
+    private String longestCode = "";
     private long acceptedForgeries;
 
     CertificateYears(PapersScene scene) {
@@ -107,7 +107,8 @@ final class CertificateYears {
         landlord.checkAsAWallet(revoked);
         landlord.check(sample(issued));
         for (TrackedCertificate certificate : fresh) {
-            qrVersion = Math.max(qrVersion, qrVersionOf(certificate));
+            String code = longestCodeOf(certificate);
+            longestCode = code.length() > longestCode.length() ? code : longestCode;
         }
         Instant now = town.now();
         Optional<TrackedCertificate> onPhone = fresh.stream()
@@ -195,6 +196,7 @@ final class CertificateYears {
         figures.mustReach(
                 "vouched", keys.stream().mapToLong(AdmittedKey::vouched).sum(), 1);
         figures.mustReach("forgeries_before_report", acceptedForgeries, 1);
+        int qrVersion = qrVersionOf(longestCode);
         figures.judge("qr_version", qrVersion, qrVersion <= LARGEST_QR_VERSION);
     }
 
@@ -263,13 +265,17 @@ final class CertificateYears {
         return chosen;
     }
 
-    /** Of the longest code that its holder shows: all four fields, and on a phone the answer to a challenge. */
-    private int qrVersionOf(TrackedCertificate certificate) throws MalformedException {
+    /** All four fields, and on a phone the answer to a challenge. */
+    private String longestCodeOf(TrackedCertificate certificate) throws MalformedException {
         String text = certificate.view().paper();
         if (certificate.phone().isPresent()) {
             text = CertificateHolder.answer(
                     text, certificate.phone().get().key(), Challenge.fresh("landlord"), town.now());
         }
+        return text;
+    }
+
+    private static int qrVersionOf(String text) {
         try {
             return Encoder.encode(text, ErrorCorrectionLevel.M).getVersion().getVersionNumber();
         } catch (WriterException e) {
