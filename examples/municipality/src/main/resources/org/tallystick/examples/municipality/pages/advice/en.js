@@ -8,7 +8,7 @@ export default {
   'advice.five': 'Five questions',
   'advice.open': 'Answer {count} more questions to get the advice.',
   'advice.open.one': 'Answer one more question to get the advice.',
-  'advice.score': 'Yes to {score} of the five questions; a ledger takes at least {enough}.',
+  'advice.score': 'Yes to {score} of the 5 questions; a ledger takes at least {enough}.',
   'advice.why': 'Why',
   'advice.instead': 'How to do it with a database',
   'advice.further': 'If you take a ledger: which kind?',
@@ -56,7 +56,7 @@ export default {
   'because.LEDGER': 'The parties need the same records, and none of them should keep those alone.',
 
   'topic.parties': 'More than two parties',
-  'topic.owner': 'No single keeper',
+  'topic.owner': 'Shared control',
   'topic.truth': 'One source of truth',
   'topic.order': 'Indisputable time and order',
   'topic.rules': 'Verifiable rules',

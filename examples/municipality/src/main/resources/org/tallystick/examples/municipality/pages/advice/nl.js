@@ -8,7 +8,7 @@ export default {
   'advice.five': 'Vijf vragen',
   'advice.open': 'Beantwoord nog {count} vragen voor het advies.',
   'advice.open.one': 'Beantwoord nog één vraag voor het advies.',
-  'advice.score': 'Ja op {score} van de vijf vragen; voor een grootboek zijn er minstens {enough} nodig.',
+  'advice.score': 'Ja op {score} van de 5 vragen; voor een grootboek zijn er minstens {enough} nodig.',
   'advice.why': 'Waarom',
   'advice.instead': 'Zo kan het met een database',
   'advice.further': 'Als u een grootboek neemt: welke soort?',
@@ -56,7 +56,7 @@ export default {
   'because.LEDGER': 'De partijen hebben dezelfde gegevens nodig, en geen van hen hoort die alleen te beheren.',
 
   'topic.parties': 'Meer dan twee partijen',
-  'topic.owner': 'Niet één beheerder',
+  'topic.owner': 'Gedeeld beheer',
   'topic.truth': 'Eén bron van waarheid',
   'topic.order': 'Onbetwistbare tijd en volgorde',
   'topic.rules': 'Controleerbare regels',
