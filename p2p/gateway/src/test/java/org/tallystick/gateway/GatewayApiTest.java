@@ -230,7 +230,7 @@ class GatewayApiTest extends GatewayFixture {
                                 .firstValueAsLong("content-length")
                                 .orElseThrow())
                         .sum())
-                .isBetween(10_000L, 165_000L);
+                .isBetween(10_000L, 150_000L);
         assertThat(get("/").headers().firstValue("content-security-policy").orElseThrow())
                 .startsWith("default-src 'none'")
                 .doesNotContain("unsafe", "*");

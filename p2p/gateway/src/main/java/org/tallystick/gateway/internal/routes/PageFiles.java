@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -175,11 +176,19 @@ public final class PageFiles {
                         && !GZIP_REFUSED.matcher(coding).matches());
     }
 
+    private static byte[] asServed(String file, byte[] source) {
+        boolean isOwnModule = file.endsWith(".js") && PATHS.contains(file);
+        return isOwnModule
+                ? DocComments.removedFrom(new String(source, StandardCharsets.UTF_8))
+                        .getBytes(StandardCharsets.UTF_8)
+                : source;
+    }
+
     private HttpAnswer load(FileVariant variant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (InputStream in = sources.get(variant.file()).openStream();
                 OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
-            in.transferTo(out);
+            out.write(asServed(variant.file(), in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

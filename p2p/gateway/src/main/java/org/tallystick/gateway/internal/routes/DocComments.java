@@ -1,0 +1,39 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Leaves the JSDoc out of the gateway's own modules, since a browser has no use for it and it is a fifth of the download.
+ *
+ * <p>This is no parser: it would also shorten a template literal with a line that looks like such a comment. The gateway's modules
+ * have none, and an application's files are not given to it.
+ */
+final class DocComments {
+    private static final Pattern START_OF_LINE = Pattern.compile("(?m)^ */\\*\\*");
+    private static final String END = "*/";
+
+    private DocComments() {}
+
+    /** Removes each documentation comment that has its lines to itself. The line breaks stay, and so do the line numbers of errors. */
+    static String removedFrom(String module) {
+        StringBuilder kept = new StringBuilder();
+        Matcher start = START_OF_LINE.matcher(module);
+        int copiedTo = 0;
+        while (start.find(copiedTo)) {
+            int end = module.indexOf(END, start.end());
+            if (end < 0) {
+                break;
+            }
+            int after = end + END.length();
+            if (module.startsWith("\n", after)) {
+                kept.append(module, copiedTo, start.start());
+                kept.append(module.substring(start.start(), after).replaceAll("[^\n]", ""));
+            } else {
+                kept.append(module, copiedTo, after);
+            }
+            copiedTo = after;
+        }
+        return kept.append(module, copiedTo, module.length()).toString();
+    }
+}

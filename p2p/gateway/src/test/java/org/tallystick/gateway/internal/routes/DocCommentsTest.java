@@ -1,0 +1,29 @@
+package org.tallystick.gateway.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DocCommentsTest {
+    @Test
+    void commentsGoAndEveryLineKeepsItsNumber() {
+        String module = "/** One. */\nconst a = 1;\n  /**\n   * Two.\n   */\n  const b = 2;\n";
+
+        assertThat(DocComments.removedFrom(module)).isEqualTo("\nconst a = 1;\n\n\n\n  const b = 2;\n");
+    }
+
+    @Test
+    void codeBetweenACastAndTheNextCommentStays() {
+        String cast = "  /** @type {Page} */ (found).draw();\n";
+
+        assertThat(DocComments.removedFrom(cast + "/** Next. */\n")).isEqualTo(cast + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "// A remark.\n", "const glob = '/** x */';\n", "/** never ends\nconst a = 1;\n"})
+    void everythingElseStays(String module) {
+        assertThat(DocComments.removedFrom(module)).isEqualTo(module);
+    }
+}
