@@ -31,7 +31,7 @@ public final class OverviewOperations {
             int year,
             List<Integer> years,
             Optional<YearBudget> budget,
-            List<StoryFigures> agreements,
+            List<AgreementFigures> agreements,
             List<WaitingChore> waiting,
             int undelivered,
             Optional<NextStep> nextStep) {}
@@ -42,7 +42,7 @@ public final class OverviewOperations {
      * @param isTransferred whether another party has taken the caller's place; then only the caller's own work counts
      * @param months those of the chosen year that have work
      */
-    public record StoryFigures(
+    public record AgreementFigures(
             Hash id,
             String title,
             String counterpart,

@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.invoices.WorkSums;
 import org.tallystick.examples.municipality.invoices.WorkSums.WorkSum;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
-import org.tallystick.examples.municipality.overview.OverviewOperations.StoryFigures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.model.Hash;
 
 /** One party's agreements, work and invoices, as they were read for one request. */
@@ -47,14 +47,14 @@ record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work,
         return IntStream.rangeClosed(first, today.getYear()).boxed().toList();
     }
 
-    List<StoryFigures> figures(LocalDate today, int year) {
+    List<AgreementFigures> figures(LocalDate today, int year) {
         Map<Hash, List<InvoiceEntry>> byAgreement = invoices.stream()
                 .map(InvoiceStanding::entry)
                 .collect(Collectors.groupingBy(entry -> entry.terms().agreement()));
         return agreements.stream()
                 .map(agreement -> {
                     List<InvoiceEntry> billed = byAgreement.getOrDefault(agreement.id(), List.of());
-                    return new StoryFigures(
+                    return new AgreementFigures(
                             agreement.id(),
                             agreement.title(),
                             agreement.counterpart(),

@@ -24,7 +24,7 @@ import org.tallystick.examples.municipality.invoices.BenchDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
-import org.tallystick.examples.municipality.overview.OverviewOperations.StoryFigures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
 import org.tallystick.examples.municipality.suppliers.BenchSupplier;
@@ -82,7 +82,7 @@ class OfficeChoresTest {
         BenchTerms.signAsSupplier(region, client, kok.key(), offer);
 
         Overview own = kok.call(new ShowOverview(Optional.empty()));
-        assertThat(own.agreements()).extracting(StoryFigures::id).containsExactly(offer.agreement());
+        assertThat(own.agreements()).extracting(AgreementFigures::id).containsExactly(offer.agreement());
         assertThat(own.budget()).isEmpty();
         assertThat(own.waiting()).extracting(WaitingChore::kind).containsExactly(ChoreKind.STATE_WORK);
     }

@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.Agreemen
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
-import org.tallystick.examples.municipality.overview.OverviewOperations.StoryFigures;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.model.Amount;
 
 class PortfolioTest {
@@ -47,7 +47,7 @@ class PortfolioTest {
         deal.prepare(deal.supplier().teamLead(), deal.hours(3, 7));
 
         for (BenchOrganisation side : List.of(deal.client(), deal.supplier())) {
-            StoryFigures shown = at(side).agreements().get(0);
+            AgreementFigures shown = at(side).agreements().get(0);
             assertThat(shown.figures())
                     .isEqualTo(new AgreementSums(1_000_000, 330_000, 40_000, 30_000, 90_000, 50_000, 0, 670_000));
             assertThat(shown.months())
@@ -76,7 +76,7 @@ class PortfolioTest {
         next.billed(next.hours(2, 20));
 
         assertThat(at(deal.supplier()).agreements())
-                .extracting(StoryFigures::isTransferred, StoryFigures::figures)
+                .extracting(AgreementFigures::isTransferred, AgreementFigures::figures)
                 .containsExactly(tuple(true, new AgreementSums(100_000, 100_000, 0, 0, 100_000, 0, 0, 0)));
         assertThat(at(heir).agreements().get(0).figures())
                 .isEqualTo(new AgreementSums(1_000_000, 200_000, 0, 0, 200_000, 0, 100_000, 700_000));

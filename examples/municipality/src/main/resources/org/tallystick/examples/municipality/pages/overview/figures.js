@@ -4,7 +4,7 @@
 /** @typedef {{month: number, done: number, billed: number, paid: number}} MonthFigures */
 
 /**
- * @typedef {object} StoryFigures
+ * @typedef {object} AgreementFigures
  * @property {string} id
  * @property {string} title
  * @property {string} counterpart
@@ -19,7 +19,7 @@ export const MONTHS = Array.from({ length: 12 }, (_, index) => index + 1);
 
 /**
  * What some agreements have reached by the end of each month.
- * @param {StoryFigures[]} agreements
+ * @param {AgreementFigures[]} agreements
  * @param {'done' | 'billed' | 'paid'} name
  * @param {number} lastMonth later months get null
  * @returns {(number | null)[]}

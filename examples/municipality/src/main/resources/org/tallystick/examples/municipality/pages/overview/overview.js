@@ -1,6 +1,6 @@
 // The start screen: what waits for the reader, and how each agreement stands.
 /** @import { Child } from '../../parts.js' */
-/** @import { StoryFigures } from './figures.js' */
+/** @import { AgreementFigures } from './figures.js' */
 /** @import { NextStep } from './first-steps.js' */
 /** @import { Chore } from './waiting.js' */
 import { yearLinks, yearOf } from '../invoices/parts.js';
@@ -17,7 +17,7 @@ import { yearCard } from './year.js';
  * @property {number} year
  * @property {number[]} years
  * @property {{maximum: number, reserved: number, spent: number}} [budget]
- * @property {StoryFigures[]} agreements
+ * @property {AgreementFigures[]} agreements
  * @property {Chore[]} waiting
  * @property {number} undelivered
  * @property {NextStep} [nextStep]

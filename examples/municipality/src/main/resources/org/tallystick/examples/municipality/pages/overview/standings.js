@@ -1,6 +1,6 @@
 // For each agreement: what is agreed, done, disputed, billed, paid and left.
 /** @import { Column } from '../kit/kit.js' */
-/** @import { StoryFigures, FigureName } from './figures.js' */
+/** @import { AgreementFigures, FigureName } from './figures.js' */
 import { badge, dataTable, el, formatMoney, link, moneyColumn, pathInRole, svg } from '../kit/kit.js';
 import { sharesOf } from './figures.js';
 import { t } from './texts.js';
@@ -13,16 +13,16 @@ const SHOWN = ['agreed', 'done', 'disputed', 'billed', 'paid', 'left'];
 
 /**
  * @param {string} name
- * @param {StoryFigures[]} agreements
+ * @param {AgreementFigures[]} agreements
  * @returns {HTMLElement}
  */
 export function standingsTable(name, agreements) {
-  /** @type {Column<StoryFigures>[]} */
+  /** @type {Column<AgreementFigures>[]} */
   const columns = [
     { title: t('standing.agreement'), value: ({ title }) => title, show: agreementCell },
     ...SHOWN.map((figure) => ({
-      ...moneyColumn(t(`standing.${figure}`), (/** @type {StoryFigures} */ each) => each.figures[figure]),
-      show: (/** @type {StoryFigures} */ each) => figureCell(each, figure),
+      ...moneyColumn(t(`standing.${figure}`), (/** @type {AgreementFigures} */ each) => each.figures[figure]),
+      show: (/** @type {AgreementFigures} */ each) => figureCell(each, figure),
     })),
   ];
   const rows = [...agreements.filter((each) => !isOver(each)), ...agreements.filter(isOver)];
@@ -35,12 +35,12 @@ export function standingsTable(name, agreements) {
   );
 }
 
-/** @param {StoryFigures} agreement */
+/** @param {AgreementFigures} agreement */
 function isOver({ phase, isTransferred }) {
   return isTransferred || phase === 'ENDED';
 }
 
-/** @param {StoryFigures} agreement */
+/** @param {AgreementFigures} agreement */
 function agreementCell({ id, title, counterpart, phase, isTransferred, figures }) {
   const standing = isTransferred ? 'TRANSFERRED' : phase;
   return [
@@ -63,7 +63,7 @@ function meter(figures) {
 }
 
 /**
- * @param {StoryFigures} agreement
+ * @param {AgreementFigures} agreement
  * @param {FigureName} figure
  */
 function figureCell({ id, figures }, figure) {

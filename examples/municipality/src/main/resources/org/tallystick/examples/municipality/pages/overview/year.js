@@ -1,6 +1,6 @@
 // The work of one year as a chart, for all agreements of one side or for one, with the client's budget.
 /** @import { Child } from '../../parts.js' */
-/** @import { StoryFigures } from './figures.js' */
+/** @import { AgreementFigures } from './figures.js' */
 /** @import { Overview } from './overview.js' */
 import { card, el, fill, formatMoney, keyFigures, language, lineChart } from '../kit/kit.js';
 import { MONTHS, runningTotals } from './figures.js';
@@ -11,7 +11,7 @@ const MONTH_NAME = new Intl.DateTimeFormat(language, { month: 'short', timeZone:
 
 /**
  * @param {'client' | 'supplier'} side
- * @param {StoryFigures[]} agreements of that side
+ * @param {AgreementFigures[]} agreements of that side
  * @param {Overview} overview
  * @returns {HTMLElement}
  */
@@ -50,7 +50,7 @@ function budgetFigures(budget) {
   );
 }
 
-/** @param {StoryFigures[]} agreements */
+/** @param {AgreementFigures[]} agreements */
 function earnings(agreements) {
   /** @param {(typeof STAGES)[number]} stage */
   const total = (stage) => formatMoney(runningTotals(agreements, stage, MONTHS.length).at(-1) ?? 0);
@@ -58,7 +58,7 @@ function earnings(agreements) {
 }
 
 /**
- * @param {StoryFigures[]} agreements
+ * @param {AgreementFigures[]} agreements
  * @param {(id: string) => void} show
  */
 function chooser(agreements, show) {
@@ -75,7 +75,7 @@ function chooser(agreements, show) {
 
 /**
  * @param {string} title
- * @param {StoryFigures[]} agreements
+ * @param {AgreementFigures[]} agreements
  * @param {Overview} overview
  * @param {{name: string, value: number} | undefined} limit
  */
