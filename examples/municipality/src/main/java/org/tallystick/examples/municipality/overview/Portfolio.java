@@ -21,9 +21,9 @@ import org.tallystick.examples.municipality.invoices.PartyAgreements;
 import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreement;
 import org.tallystick.examples.municipality.invoices.WorkSums;
 import org.tallystick.examples.municipality.invoices.WorkSums.WorkSum;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
-import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.model.Hash;
 
 /** One party's agreements, work and invoices, as they were read for one request. */

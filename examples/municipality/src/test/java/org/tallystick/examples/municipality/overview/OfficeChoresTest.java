@@ -21,10 +21,10 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
-import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
 import org.tallystick.examples.municipality.suppliers.BenchSupplier;

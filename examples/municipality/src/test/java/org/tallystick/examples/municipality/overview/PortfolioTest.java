@@ -18,11 +18,11 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
-import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.model.Amount;
 
 class PortfolioTest {
