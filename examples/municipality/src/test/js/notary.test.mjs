@@ -14,6 +14,7 @@ import {
 import { StreamHash } from '../../main/resources/org/tallystick/examples/municipality/pages/notary/sha256.js';
 import {
   compareFiles,
+  existedBy,
   verifyNotarized,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/notary/verdict.js';
 
@@ -85,6 +86,14 @@ test('an anchor counts only for a reader who trusts its authority', async () => 
   const trusting = await verify(kept('lease.txt.notary'), { authorities, now: () => entry.time + 3_600_000 });
   assert.equal(ledger.anchor?.existedBy, undefined);
   assert.ok(trusting.ledger.anchor?.existedBy);
+});
+
+test('the time of a verdict is never rounded down, and with a witness never that of a backdated entry', async () => {
+  const proven = await verify(kept('lease.txt.notary'));
+  const backdated = { ...proven, entry: { ...proven.entry, time: Date.parse('2001-01-01T10:00:59Z') } };
+  const anchor = { size: '9', root: '', receipts: [], existedBy: '2030-01-01T10:00:01Z' };
+  assert.equal(existedBy(backdated), Date.parse('2001-01-01T10:01:00Z'));
+  assert.equal(existedBy({ ...backdated, ledger: { ...proven.ledger, anchor } }), Date.parse('2030-01-01T10:01:00Z'));
 });
 
 test('a proof for one file has the bytes that Java gives it', async () => {

@@ -6,6 +6,7 @@ import { bytesOf, readCases } from './anchor-cases.mjs';
 const CASES = readCases('anchor-cases.txt');
 const PLAIN = 'a stamp of a trusted authority';
 const RENEWED = 'renewed twice, by two authorities';
+const RENEWED_ONCE = 'the last renewal has ended';
 const PROOF = bytesOf(CASES, 'proof');
 const genesis = await readGenesis(bytesOf(CASES, 'genesis'));
 const authorities = bytesOf(CASES, 'authorities').toString();
@@ -84,7 +85,7 @@ test('no changed byte of an anchor gives another time', async () => {
 
 test('a kept proof gets its renewals, and the gateway learns only the height', async () => {
   const client = clientThatGets(bytesOf(CASES, RENEWED));
-  const { anchor, file } = await addAnchor(client, Buffer.concat([PROOF, bytesOf(CASES, PLAIN)]));
+  const { anchor, file } = await addAnchor(client, Buffer.concat([PROOF, bytesOf(CASES, RENEWED_ONCE)]));
   assert.ok(anchor?.existedBy);
   assert.deepEqual(Buffer.from(file), Buffer.concat([PROOF, bytesOf(CASES, RENEWED)]));
   assert.deepEqual(client.asked, ['/v1/proofs/anchors/2?above=4']);
@@ -96,6 +97,16 @@ test('a gateway cannot give nothing, a false anchor, or another one in place of 
   }
   const kept = Buffer.concat([PROOF, bytesOf(CASES, 'another root')]);
   await assert.rejects(addAnchor(clientThatGets(bytesOf(CASES, PLAIN)), kept), { reason: 'OTHER_ANCHOR' });
+});
+
+test('a gateway cannot take an earlier stamp or a renewal out of a kept file', async () => {
+  for (const [kept, given] of [
+    ['the earliest confirmed stamp counts', PLAIN],
+    [RENEWED, RENEWED_ONCE],
+  ]) {
+    const file = Buffer.concat([PROOF, bytesOf(CASES, kept)]);
+    await assert.rejects(addAnchor(clientThatGets(bytesOf(CASES, given)), file), { reason: 'OTHER_ANCHOR' });
+  }
 });
 
 test('a history is compared by the root that the validators attest', async () => {

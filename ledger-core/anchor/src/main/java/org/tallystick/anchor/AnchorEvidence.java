@@ -158,6 +158,17 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
         }
     }
 
+    /** Whether this has the checkpoint and the receipts of an older copy, and was renewed at least as far. */
+    boolean keepsAllOf(AnchorEvidence older) {
+        return checkpoint.equals(older.checkpoint)
+                && receipts.containsAll(older.receipts)
+                && renewedLeaves() >= older.renewedLeaves();
+    }
+
+    private long renewedLeaves() {
+        return renewals.stream().mapToLong(Renewal::size).max().orElse(0);
+    }
+
     /** The bytes that follow a proof in an {@link AnchoredProof}. */
     public Bytes toBytes() {
         return EvidenceCodec.encode(this);

@@ -32,7 +32,12 @@ public sealed interface AnchorVerdict {
 
         @Override
         public List<String> lines() {
-            return withFindings("This " + earliest.describe() + ".", history, findings);
+            return withFindings(
+                    List.of(
+                            "This " + earliest.describe() + ".",
+                            "Any earlier time in the proof is only the word of the ledger."),
+                    history,
+                    findings);
         }
     }
 
@@ -49,7 +54,7 @@ public sealed interface AnchorVerdict {
 
         @Override
         public List<String> lines() {
-            return withFindings("No trusted witness confirms when this existed.", history, findings);
+            return withFindings(List.of("No trusted witness confirms when this existed."), history, findings);
         }
     }
 
@@ -66,9 +71,8 @@ public sealed interface AnchorVerdict {
         }
     }
 
-    private static List<String> withFindings(String verdict, HistoryHead history, List<Finding> findings) {
-        List<String> lines = new ArrayList<>();
-        lines.add(verdict);
+    private static List<String> withFindings(List<String> verdict, HistoryHead history, List<Finding> findings) {
+        List<String> lines = new ArrayList<>(verdict);
         lines.add("The anchor covers the first " + history.size() + " blocks, with the root " + history.root() + ".");
         findings.forEach(finding -> lines.add(lineOf(finding)));
         return lines.stream().map(SafeText::line).toList();

@@ -36,7 +36,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
 
     /**
      * Asks a node for the earliest anchor of this proof, or for the renewals of the one that it has. Blocks on the node's disk.
-     * A ledger that has another block or another anchor there gives none: this file is then evidence, and must be kept.
+     * A ledger that has another block there, or less than this anchor, gives none: this file is then evidence, and must be kept.
      *
      * @throws MalformedException when this file is no proof
      */
@@ -61,8 +61,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
         } catch (MalformedException e) {
             return new Lookup.Unavailable(e.getMessage() + " of this ledger; keep the file");
         }
-        if (above < ownSize
-                && !found.evidence().checkpoint().equals(evidence.orElseThrow().checkpoint())) {
+        if (above < ownSize && !found.evidence().keepsAllOf(evidence.orElseThrow())) {
             return new Lookup.Unavailable("this ledger does not have the anchor that the file has; keep the file");
         }
         return found;

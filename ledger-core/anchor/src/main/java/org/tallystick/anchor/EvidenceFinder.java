@@ -13,6 +13,8 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Entry;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
@@ -21,8 +23,10 @@ import org.tallystick.model.LedgerException;
  * only grows, so its queries need no common height. For one thread; blocks.
  */
 final class EvidenceFinder {
-    /** Bounds the work for one request, whatever an anchorer has sent. */
+    /** For each account. Bounds the work for one request, whatever an anchorer has sent. */
     private static final int MAX_RENEWALS_READ = 16 * Anchors.MAX_NUMBERS;
+
+    private static final int MAX_FALSE_ANCHORS = 64;
 
     private final Ledger ledger;
 
@@ -38,19 +42,46 @@ final class EvidenceFinder {
             return new Lookup.Unavailable(
                     "this ledger has no contract " + codec.id().name() + ", and so no anchors");
         }
-        List<Entry> receipts = earliestReceipts(Math.max(height, above));
-        if (receipts.isEmpty()) {
-            return new Lookup.NotYet("no witness has fixed block " + height + " yet"
-                    + (above > height ? " in an anchor of more than " + above + " blocks" : ""));
+        long passed = Math.max(height, above);
+        for (int tried = 0; tried < MAX_FALSE_ANCHORS; tried++) {
+            List<Entry> receipts = earliestReceipts(passed);
+            if (receipts.isEmpty()) {
+                return new Lookup.NotYet("no witness has fixed block " + height + " yet"
+                        + (above > height ? " in an anchor of more than " + above + " blocks" : ""));
+            }
+            long size = receipts.get(0).anchor().orElseThrow();
+            Bytes note = ask(new Anchors.AnchorOf(size)).orElseThrow().note();
+            List<Entry> sound = receipts.stream()
+                    .filter(receipt -> !isPlainlyFalse(receipt, note))
+                    .toList();
+            if (!sound.isEmpty()) {
+                return evidence(height, size, note, sound);
+            }
+            passed = size;
         }
-        long size = receipts.get(0).anchor().orElseThrow();
+        return new Lookup.Unavailable("an anchorer has filed false anchors; ask for one above " + passed + " blocks");
+    }
+
+    /** The contract checks neither signatures nor stamps, and an anchor that every verifier rejects would spoil the proof. */
+    private static boolean isPlainlyFalse(Entry receipt, Bytes note) {
+        try {
+            Hash digest = SignedNote.parse(note).digest();
+            return WitnessTrust.NONE.check(
+                            receipt.stamp().kind(), receipt.stamp().evidence(), digest)
+                    instanceof WitnessTrust.Refuted;
+        } catch (MalformedException e) {
+            return true;
+        }
+    }
+
+    private Lookup evidence(long height, long size, Bytes note, List<Entry> receipts) {
         Optional<List<Hash>> path = ledger.chain().historyPath(height, size).join();
         if (path.isEmpty()) {
             return new Lookup.Unavailable("this node began with a snapshot and lacks the history at block " + height
                     + "; ask a node that was there before");
         }
         return new Lookup.Found(new AnchorEvidence(
-                ask(new Anchors.AnchorOf(size)).orElseThrow().note(),
+                note,
                 path.get(),
                 receipts.stream().map(EvidenceFinder::receiptOf).toList(),
                 renewalsOf(receipts)));
@@ -69,19 +100,21 @@ final class EvidenceFinder {
     }
 
     private List<Renewal> renewalsOf(List<Entry> receipts) {
-        RenewalChoice choice =
-                RenewalChoice.of(receipts, renewalsAfter(receipts.get(0).number()));
+        List<Entry> renewals = ask(new Anchors.Renewers()).stream()
+                .flatMap(account -> renewalsAfter(account, receipts.get(0).number()).stream())
+                .toList();
+        RenewalChoice choice = RenewalChoice.of(receipts, renewals);
         return choice.renewals().stream()
                 .map(renewal -> withPaths(renewal, choice))
                 .toList();
     }
 
-    private List<Entry> renewalsAfter(long number) {
+    private List<Entry> renewalsAfter(AccountId by, long number) {
         List<Entry> renewals = new ArrayList<>();
-        List<Long> page = ask(new Anchors.RenewalsAfter(number));
+        List<Long> page = ask(new Anchors.RenewalsAfter(by, number));
         while (!page.isEmpty() && renewals.size() < MAX_RENEWALS_READ) {
             page.forEach(next -> renewals.add(entry(next)));
-            page = ask(new Anchors.RenewalsAfter(page.get(page.size() - 1)));
+            page = ask(new Anchors.RenewalsAfter(by, page.get(page.size() - 1)));
         }
         return renewals;
     }

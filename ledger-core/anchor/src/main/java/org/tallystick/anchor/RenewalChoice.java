@@ -1,6 +1,7 @@
 package org.tallystick.anchor;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,39 +9,60 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.tallystick.contracts.anchors.Anchors.Engagement;
 import org.tallystick.contracts.anchors.Anchors.Entry;
+import org.tallystick.model.AccountId;
 
 /**
  * The renewals that some receipts need. For a stamp that ends, it takes from each witness the renewal that came in time and
  * lasts longest, and does the same for that renewal. Each witness is kept because the reader's trust is not known here.
+ *
+ * <p>Dates and names are an anchorer's word, and places are few. So the anchorers take turns, and a liar cannot take all.
  */
 final class RenewalChoice {
-    private final List<Entry> stamps = new ArrayList<>();
+    private final List<Entry> receipts;
+    private final List<Entry> candidates;
     private final NavigableMap<Entry, List<Entry>> renewed = new TreeMap<>(Comparator.comparingLong(Entry::number));
 
-    private RenewalChoice() {}
+    /** By the senders of the stamp and of the renewal. */
+    private final Map<List<AccountId>, Queue<Link>> waiting = new LinkedHashMap<>();
 
-    /** Chooses among renewals, which are in the order of the log. */
+    private record Link(Entry stamp, Entry renewal) {}
+
+    private RenewalChoice(List<Entry> receipts, List<Entry> candidates) {
+        this.receipts = receipts;
+        this.candidates = candidates;
+    }
+
+    /** Chooses among renewals; those of one account are in the order of the log. */
     static RenewalChoice of(List<Entry> receipts, List<Entry> renewals) {
-        RenewalChoice choice = new RenewalChoice();
-        receipts.forEach(receipt -> choice.add(receipt, renewals));
-        for (Entry renewal : renewals) {
-            if (choice.renewed.containsKey(renewal)) {
-                choice.add(renewal, renewals);
-            }
+        RenewalChoice choice = new RenewalChoice(receipts, renewals);
+        receipts.forEach(choice::offerRenewalsOf);
+        while (!choice.waiting.isEmpty()) {
+            List<Link> round =
+                    choice.waiting.values().stream().map(Queue::remove).toList();
+            choice.waiting.values().removeIf(Queue::isEmpty);
+            round.forEach(choice::take);
         }
         return choice;
     }
 
-    private void add(Entry stamp, List<Entry> renewals) {
-        stamps.add(stamp);
-        for (Entry renewal : bestFor(stamp, renewals)) {
-            if (renewed.containsKey(renewal) || renewed.size() < AnchorEvidence.MAX_RENEWALS) {
-                renewed.computeIfAbsent(renewal, unused -> new ArrayList<>()).add(stamp);
-            }
+    private void offerRenewalsOf(Entry stamp) {
+        for (Entry renewal : bestFor(stamp, candidates)) {
+            waiting.computeIfAbsent(List.of(stamp.by(), renewal.by()), unused -> new ArrayDeque<>())
+                    .add(new Link(stamp, renewal));
+        }
+    }
+
+    private void take(Link link) {
+        if (renewed.containsKey(link.renewal)) {
+            renewed.get(link.renewal).add(link.stamp);
+        } else if (renewed.size() < AnchorEvidence.MAX_RENEWALS) {
+            renewed.put(link.renewal, new ArrayList<>(List.of(link.stamp)));
+            offerRenewalsOf(link.renewal);
         }
     }
 
@@ -75,6 +97,8 @@ final class RenewalChoice {
 
     /** The position of a stamp among the receipts and then the chosen renewals. */
     int positionOf(Entry stamp) {
-        return stamps.indexOf(stamp);
+        return renewed.containsKey(stamp)
+                ? receipts.size() + renewed.headMap(stamp).size()
+                : receipts.indexOf(stamp);
     }
 }

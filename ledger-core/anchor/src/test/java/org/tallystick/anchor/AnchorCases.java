@@ -179,9 +179,10 @@ final class AnchorCases {
         return new AnchorEvidence(checkpoint, path, List.of(stamp(TRUSTED, 10, Sha256.hash(checkpoint))), List.of());
     }
 
-    /** A stamp over a tree of three leaves, with the earlier receipt in the middle. */
+    /** A stamp over a tree that grows with each renewal, and has the earlier receipt as its second leaf. */
     private static Renewal renewal(String authority, int day, WitnessReceipt earlier, int position) {
-        List<Hash> leaves = Stream.of(Bytes.EMPTY, earlier.bytes(), Bytes.EMPTY)
+        List<Hash> leaves = Stream.of(Bytes.EMPTY, earlier.bytes(), Bytes.EMPTY, Bytes.EMPTY)
+                .limit(3L + position)
                 .map(MerkleTree::leafHash)
                 .toList();
         Hash root = MerkleTree.root(leaves);

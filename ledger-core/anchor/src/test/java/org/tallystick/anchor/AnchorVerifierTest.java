@@ -85,7 +85,9 @@ class AnchorVerifierTest {
     @Test
     void theVerdictNamesTimeWitnessAndTheEndOfTheLastRenewal() throws MalformedException {
         assertThat(verifier.verify(proof, evidence(RENEWED), day(350)).lines())
-                .startsWith("This existed no later than " + day(10) + ", witnessed by Stamps.")
+                .startsWith(
+                        "This existed no later than " + day(10) + ", witnessed by Stamps.",
+                        "Any earlier time in the proof is only the word of the ledger.")
                 .endsWith("Confirmed: a receipt of Stamps at " + day(10) + "; fetch its renewal by " + day(400) + ".");
     }
 
@@ -157,6 +159,14 @@ class AnchorVerifierTest {
 
         assertThatThrownBy(() -> AnchoredProof.read(anchor.slice(1, anchor.size() - 1)))
                 .isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void aCopyWithoutTheLastRenewalDoesNotKeepAllOfAnAnchor() throws MalformedException {
+        AnchorEvidence renewedOnce = evidence("the last renewal has ended");
+
+        assertThat(evidence(RENEWED).keepsAllOf(renewedOnce)).isTrue();
+        assertThat(renewedOnce.keepsAllOf(evidence(RENEWED))).isFalse();
     }
 
     @Test

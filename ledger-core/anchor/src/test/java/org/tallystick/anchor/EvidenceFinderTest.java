@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.anchor.AnchorEvidence.Lookup;
+import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
 import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
@@ -60,14 +61,18 @@ class EvidenceFinderTest {
                 .contract(new Anchors())
                 .governance(new Governance(List.of(chair), 1, 1));
         Ledger opened = SoloLedger.open(solo.config(), Retention.ofBlocks(Retention.MIN_BLOCKS));
+        mandate(opened, CHAIR_ID, callsADay);
+        return opened;
+    }
+
+    private static void mandate(Ledger opened, AccountId anchorer, long callsADay) {
         AccessContract.Grant mandate = new AccessContract.Grant(
-                new AccessContract.Holder(Anchors.ANCHORER, CHAIR_ID, AccessContract.EVERYWHERE),
+                new AccessContract.Holder(Anchors.ANCHORER, anchorer, AccessContract.EVERYWHERE),
                 new AccessContract.Terms(Optional.empty(), Amount.of(callsADay)));
         opened.account(CHAIR)
                 .call(new GovernanceContract.Propose(opened.governance().proposal(mandate)))
                 .join()
                 .resultOrThrow();
-        return opened;
     }
 
     @AfterEach
@@ -236,6 +241,55 @@ class EvidenceFinderTest {
         AnchoredProof ofLostBranch = proof.with(new AnchorEvidence(note, real.path(), real.receipts(), List.of()));
 
         assertThat(ofLostBranch.findAnchor(ledger)).isInstanceOf(Lookup.Unavailable.class);
+    }
+
+    @Test
+    void aLedgerThatHasKeptTheCheckpointButNotItsStampCannotMakeAFileYounger() throws MalformedException {
+        AnchoredProof proof = proofOfHead();
+        anchor(50);
+        AnchorEvidence late = proof.findAnchor(ledger).orElseThrow();
+        Bytes token = authority(STAMPS, 1).stamp(Sha256.hash(late.checkpoint()));
+        List<WitnessReceipt> early = List.of(new WitnessReceipt(WitnessTrust.RFC_3161, token));
+        AnchoredProof kept = proof.with(new AnchorEvidence(late.checkpoint(), late.path(), early, List.of()));
+
+        assertWitnessed(kept, 60, 1);
+        assertThat(kept.findAnchor(ledger)).isInstanceOf(Lookup.Unavailable.class);
+    }
+
+    @Test
+    void aFalseAnchorThatComesFirstSpoilsNoProof() throws MalformedException {
+        AnchoredProof proof = proofOfHead();
+        send(new Anchors.AddReceipt(publish(), stamp(STAMPS, 1, Hash.ZERO)));
+        long unsigned = send(new Anchors.Cut());
+        Hash root = ledger.query(new Anchors.AnchorOf(unsigned))
+                .join()
+                .orElseThrow()
+                .root();
+        String text = new HistoryHead(ledger.chainId(), unsigned, root).text();
+        send(new Anchors.Publish(unsigned, Bytes.utf8(text + "\n— no signature\n")));
+        witness(unsigned, STAMPS, 2);
+        assertThat(proof.findAnchor(ledger)).isInstanceOf(Lookup.NotYet.class);
+
+        anchor(3);
+
+        assertWitnessed(anchored(proof), 10, 3);
+    }
+
+    @Test
+    void aFloodOfFalseRenewalsBuriesNoTrueOne() throws MalformedException {
+        AnchoredProof proof = proofOfHead();
+        anchor(10);
+        Signer liar = MockSigner.numbered(3);
+        mandate(ledger, AccountCodec.idOf(liar.publicKey()), 1_000);
+        for (int i = 0; i < AnchorEvidence.MAX_RENEWALS; i++) {
+            Anchors.Stamp invented = new Anchors.Stamp(
+                    WitnessTrust.RFC_3161, "invented " + i, day(11), Optional.empty(), Bytes.utf8("false"));
+            ledger.account(liar).call(new Anchors.Renew(1, invented)).join().resultOrThrow();
+        }
+        renew(190);
+        renew(290);
+
+        assertWitnessed(anchored(proof), 350, 10);
     }
 
     @Test

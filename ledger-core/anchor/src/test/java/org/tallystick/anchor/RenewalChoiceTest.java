@@ -6,6 +6,7 @@ import static org.tallystick.anchor.AnchorCases.day;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contracts.anchors.Anchors.Entry;
@@ -77,6 +78,18 @@ class RenewalChoiceTest {
         Entry invented = new Entry(3, Optional.empty(), 3, stamp("a", 90, 9_000), LIAR);
 
         assertThat(chosen(honest, ofOtherWitness, invented)).containsExactly(honest, ofOtherWitness, invented);
+    }
+
+    @Test
+    void aLyingAnchorerCannotTakeAllPlaces() {
+        Stream<Entry> invented = IntStream.rangeClosed(1, 300)
+                .mapToObj(number -> new Entry(number, Optional.empty(), number, stamp("w" + number, 90, 150), LIAR));
+        Entry first = renewal(301, "a", 90, 200);
+        Entry second = renewal(302, "a", 190, 300);
+
+        assertThat(chosen(Stream.concat(invented, Stream.of(first, second)).toArray(Entry[]::new)))
+                .hasSize(AnchorEvidence.MAX_RENEWALS)
+                .endsWith(first, second);
     }
 
     @Test

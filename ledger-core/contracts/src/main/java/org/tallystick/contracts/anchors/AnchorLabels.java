@@ -15,6 +15,7 @@ final class AnchorLabels {
             EntryCount = Number of stamps
             EntryOf = Stamp
             Covering = Receipts that cover a block
+            Renewers = Accounts that have renewed stamps
             RenewalsAfter = Renewals after a stamp
             PathOf = Path from a stamp to a root
             AlreadyCut = Block {size} has an anchor already; try again.
@@ -41,6 +42,7 @@ final class AnchorLabels {
             EntryCount = Aantal stempels
             EntryOf = Stempel
             Covering = Ontvangstbewijzen die een blok dekken
+            Renewers = Accounts die stempels hebben vernieuwd
             RenewalsAfter = Vernieuwingen na een stempel
             PathOf = Pad van een stempel naar een wortel
             AlreadyCut = Blok {size} heeft al een anker; probeer het opnieuw.
@@ -81,6 +83,7 @@ final class AnchorLabels {
             path = pad
             receipts = ontvangstbewijzen
             renewals = vernieuwingen
+            renewers = vernieuwers
             renews = vernieuwt
             root = wortel
             size = aantal blokken

@@ -127,8 +127,14 @@ public final class Anchors extends RecordContract {
      */
     public record Covering(long height, Optional<Long> after) implements Query<List<Long>> {}
 
-    /** The numbers of the first {@link #MAX_NUMBERS} renewals after an entry. Those that renew more than its number cover it. */
-    public record RenewalsAfter(long number) implements Query<List<Long>> {}
+    /** The first {@link #MAX_NUMBERS} accounts that have made a renewal. */
+    public record Renewers() implements Query<List<AccountId>> {}
+
+    /**
+     * The numbers of an account's first {@link #MAX_NUMBERS} renewals after an entry. Those that renew more than its number
+     * cover it. They are listed by account, so that one cannot bury those of another under false ones.
+     */
+    public record RenewalsAfter(AccountId by, long number) implements Query<List<Long>> {}
 
     /** The path from an entry to the root over the first {@code count} entries. */
     public record PathOf(long number, long count) implements Query<LogPath> {}
@@ -178,7 +184,8 @@ public final class Anchors extends RecordContract {
                 lookup("entries", Long.class, Entry.class),
                 lookup("subtrees", StampLog.Subtree.class, Hash.class),
                 table("receipts", StampLog.ReceiptPlace.class, Boolean.class),
-                table("renewals", Long.class, Boolean.class));
+                table("renewals", StampLog.RenewalPlace.class, Boolean.class),
+                table("renewers", AccountId.class, Boolean.class));
         AnchorRules rules = new AnchorRules(
                 log,
                 lookup("anchors", Long.class, Anchor.class),
@@ -196,6 +203,7 @@ public final class Anchors extends RecordContract {
         query(EntryCount.class, (of, state) -> log.size(state));
         query(EntryOf.class, (of, state) -> log.entries().get(state, of.number()));
         query(Covering.class, log::covering);
+        query(Renewers.class, (of, state) -> log.renewers(state));
         query(RenewalsAfter.class, log::renewalsAfter);
         query(PathOf.class, log::path);
     }

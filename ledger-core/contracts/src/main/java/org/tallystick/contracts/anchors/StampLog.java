@@ -12,6 +12,7 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.contracts.anchors.Anchors.Entry;
 import org.tallystick.contracts.anchors.Anchors.Stamp;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -24,12 +25,16 @@ record StampLog(
         StateMap<Long, Entry> entries,
         StateMap<Subtree, Hash> subtrees,
         StateMap<ReceiptPlace, Boolean> receipts,
-        StateMap<Long, Boolean> renewals) {
+        StateMap<RenewalPlace, Boolean> renewals,
+        StateMap<AccountId, Boolean> renewers) {
     /** Leaves that fill a subtree; their number is a power of two. */
     public record Subtree(long first, long leaves) {}
 
     /** Orders receipts by the size of their anchor. */
     public record ReceiptPlace(long size, long number) {}
+
+    /** Orders renewals by their sender. */
+    public record RenewalPlace(AccountId by, long number) {}
 
     long size(StateReader state) {
         return count.get(state).orElse(0L);
@@ -45,7 +50,8 @@ record StampLog(
     long addRenewal(CallContext context, long renews, Stamp stamp) {
         long number = size(context);
         append(context, new Entry(number, Optional.empty(), renews, stamp, context.sender()));
-        renewals.put(context, number, true);
+        renewals.put(context, new RenewalPlace(context.sender(), number), true);
+        renewers.put(context, context.sender(), true);
         return number;
     }
 
@@ -64,9 +70,20 @@ record StampLog(
                 .toList();
     }
 
+    List<AccountId> renewers(StateReader state) {
+        return renewers.entries(state).first(Anchors.MAX_NUMBERS).stream()
+                .map(renewer -> renewer.key())
+                .toList();
+    }
+
     List<Long> renewalsAfter(Anchors.RenewalsAfter query, StateReader state) {
-        return renewals.entries(state).after(query.number()).first(Anchors.MAX_NUMBERS).stream()
-                .map(renewal -> renewal.key())
+        return renewals
+                .entries(state)
+                .under(query.by())
+                .after(new RenewalPlace(query.by(), query.number()))
+                .first(Anchors.MAX_NUMBERS)
+                .stream()
+                .map(renewal -> renewal.key().number())
                 .toList();
     }
 

@@ -194,8 +194,10 @@ class AnchorRulesTest {
 
         assertThat(bench.events()).containsExactly(new Anchors.Renewed(1, number, "one", Instant.EPOCH));
         assertReverts(delft, new Renew(1, stamp("one", "again")), Anchors.AlreadyStamped.class);
-        assertThat(bench.query(new Anchors.RenewalsAfter(0))).containsExactly(number);
-        assertThat(bench.query(new Anchors.RenewalsAfter(number))).isEmpty();
+        assertThat(bench.query(new Anchors.RenewalsAfter(delft, 0))).containsExactly(number);
+        assertThat(bench.query(new Anchors.RenewalsAfter(gouda, 0))).isEmpty();
+        assertThat(bench.query(new Anchors.Renewers())).containsExactly(delft);
+        assertThat(bench.query(new Anchors.RenewalsAfter(delft, number))).isEmpty();
         assertThat(bench.query(new Anchors.StandingOf(new Anchors.Engagement(gouda, "one")))
                         .renewed())
                 .isZero();

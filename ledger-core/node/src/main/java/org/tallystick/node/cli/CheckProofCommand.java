@@ -187,7 +187,8 @@ final class CheckProofCommand {
         NotaryReport notary = new NotaryReport(proven, NotaryCommands.hash(documents));
         ProofReport ofLedger = new ProofReport(genesis, client.trusted(), proven.ledger(), new ProofSchemas(genesis));
         List<String> report = new ArrayList<>(ofLedger.linesAbout(notary.lines()));
-        return conclude(program, proven.ledger(), notary.verdict(), anchor, report);
+        boolean isWitnessed = anchor.orElse(null) instanceof AnchorVerdict.Witnessed;
+        return conclude(program, proven.ledger(), notary.verdict(isWitnessed), anchor, report);
     }
 
     private Optional<AnchorVerdict> verifyAnchor(

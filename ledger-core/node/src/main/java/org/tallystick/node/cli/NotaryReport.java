@@ -15,13 +15,19 @@ import org.tallystick.model.SafeText;
  * @param given the files that the reader has named
  */
 record NotaryReport(NotaryVerdict.Proven proven, List<NotarizedFile> given) {
-    /** Only files that were compared give a success. */
-    ProofVerdict verdict() {
+    /**
+     * Only files that were compared give a success. A reader who asks a witness doubts the ledger, and anyone can have a
+     * backdated entry stamped today. So with a witness the verdict is about its time alone.
+     */
+    ProofVerdict verdict(boolean isWitnessed) {
         if (given.isEmpty()) {
             return ProofVerdict.NOT_COMPARED;
         }
         boolean areAllFound = given.stream().allMatch(file -> proven.find(file).isPresent());
-        return areAllFound ? ProofVerdict.EXISTED : ProofVerdict.FILE_DIFFERS;
+        if (!areAllFound) {
+            return ProofVerdict.FILE_DIFFERS;
+        }
+        return isWitnessed ? ProofVerdict.WITNESSED : ProofVerdict.EXISTED;
     }
 
     List<String> lines() {

@@ -19,6 +19,7 @@ enum ProofVerdict {
     SUCCEEDED(0, "the call SUCCEEDED."),
     ERASED(0, "the erasure is COMPLETE."),
     EXISTED(0, "each file that you named EXISTED when the notary recorded it, and is unchanged."),
+    WITNESSED(0, "each file that you named EXISTED by the time of the witness, which confirms no earlier time."),
     FILE_DIFFERS(1, "a file that you named is NOT PROVEN."),
     NOT_COMPARED(4, "the proof is valid, but NO FILE WAS COMPARED; name them with --files."),
     NO_EFFECT(4, "a call in this file did NOT succeed, and had no effect."),

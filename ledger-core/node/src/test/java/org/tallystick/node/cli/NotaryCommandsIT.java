@@ -131,7 +131,7 @@ class NotaryCommandsIT {
         proveAgainForALaterCheckpoint();
         await().atMost(PATIENCE).untilAsserted(() -> type("add-anchor lease.txt.notary", 0));
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 0))
-                .contains("no later than", "Stamp Office");
+                .contains("no later than", "Stamp Office", "EXISTED by the time of the witness");
     }
 
     private void notarizeTwoVersions() {

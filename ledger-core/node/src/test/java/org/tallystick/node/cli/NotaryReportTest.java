@@ -26,10 +26,18 @@ class NotaryReportTest {
     }
 
     @Test
+    void withAWitnessTheVerdictDoesNotVouchForTheRecordedTime() {
+        assertThat(report(LEASE).verdict(true).line)
+                .contains("time of the witness")
+                .doesNotContain("recorded");
+        assertThat(report().verdict(true)).isEqualTo(ProofVerdict.NOT_COMPARED);
+    }
+
+    @Test
     void onlyFilesThatAreAllFoundGiveASuccess() {
-        assertThat(report(LEASE, COPY).verdict()).isEqualTo(ProofVerdict.EXISTED);
-        assertThat(report(LEASE, CHANGED).verdict()).isEqualTo(ProofVerdict.FILE_DIFFERS);
-        assertThat(report().verdict()).isEqualTo(ProofVerdict.NOT_COMPARED);
+        assertThat(report(LEASE, COPY).verdict(false)).isEqualTo(ProofVerdict.EXISTED);
+        assertThat(report(LEASE, CHANGED).verdict(false)).isEqualTo(ProofVerdict.FILE_DIFFERS);
+        assertThat(report().verdict(false)).isEqualTo(ProofVerdict.NOT_COMPARED);
     }
 
     @Test

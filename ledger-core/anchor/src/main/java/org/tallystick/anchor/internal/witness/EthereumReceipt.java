@@ -1,6 +1,7 @@
 package org.tallystick.anchor.internal.witness;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.anchor.WitnessTrust.Confirmed;
@@ -17,6 +18,9 @@ import org.tallystick.model.Hash;
 
 /** Where a digest stands on an Ethereum chain. It proves nothing by itself: a node of that chain must confirm it. */
 public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Hash transaction) {
+    /** A block bears the time at which its slot begins, but can take a transaction that was made during it. */
+    static final Duration SLOT = Duration.ofSeconds(12);
+
     private static final Bytes MARK = Bytes.utf8("tallyst1");
 
     /** The 40 bytes of data in the transaction that anchors a digest. */
@@ -26,7 +30,7 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
 
     /**
      * What nodes say about the evidence for a digest. Nodes of other chains are passed over. One that refutes it outweighs
-     * those that confirm it.
+     * those that confirm it, and those must agree on the time.
      */
     public static Finding check(Bytes evidence, Hash digest, List<EthereumNode> nodes) {
         EthereumReceipt receipt;
@@ -45,6 +49,9 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
             }
             if (finding instanceof Refuted) {
                 return finding;
+            }
+            if (best instanceof Confirmed && finding instanceof Confirmed && !finding.equals(best)) {
+                return new Refuted("the Ethereum nodes give block " + receipt.blockNumber + " different times");
             }
             best = best instanceof Confirmed ? best : finding;
         }
@@ -84,7 +91,10 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
         if (!node.input(blockNumber, index).orElseThrow(() -> forgotten(node)).equals(dataFor(digest))) {
             return new Refuted("the transaction " + EthereumNode.hex(transaction.toBytes()) + " is for other data");
         }
-        return new Confirmed("Ethereum chain " + chainId + ", block " + blockNumber, block.time(), Optional.empty());
+        return new Confirmed(
+                "Ethereum chain " + chainId + ", block " + blockNumber,
+                block.time().plus(SLOT),
+                Optional.empty());
     }
 
     private IOException forgotten(EthereumNode node) {

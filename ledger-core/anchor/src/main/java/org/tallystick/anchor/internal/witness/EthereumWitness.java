@@ -27,8 +27,6 @@ public final class EthereumWitness implements Witness {
     /** How long a transaction may wait before another is signed. A node that hides receipts cannot shorten it. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private static final Duration SLOT = Duration.ofSeconds(12);
-
     private final String name;
     private final List<EthereumNode> nodes;
     private final EthereumNode node;
@@ -204,6 +202,6 @@ public final class EthereumWitness implements Witness {
     }
 
     private static Progress waitFor(EthereumAttempts attempts) {
-        return new Progress.Pending(attempts.toBytes(), SLOT);
+        return new Progress.Pending(attempts.toBytes(), EthereumReceipt.SLOT);
     }
 }

@@ -33,13 +33,13 @@ class EthereumReceiptTest {
     }
 
     @Test
-    void theTimeComesFromTheNodeWhichNeedsNoIndexOfTransactions() {
+    void theTimeIsTheEndOfTheSlotAndComesFromANodeThatNeedsNoIndexOfTransactions() {
         chain.lies.put("eth_getTransactionReceipt", null);
         chain.lies.put("eth_getTransactionByHash", null);
 
         assertThat(check(receipt, chain.node()))
                 .isEqualTo(new Confirmed(
-                        "Ethereum chain 31337, block 1", FakeEthereum.GENESIS.plusSeconds(12), Optional.empty()));
+                        "Ethereum chain 31337, block 1", FakeEthereum.GENESIS.plusSeconds(24), Optional.empty()));
     }
 
     @Test
@@ -75,6 +75,17 @@ class EthereumReceiptTest {
         other.lies.put("eth_chainId", "0x1");
         assertThat(check(receipt, other.node(), chain.node(), away())).isInstanceOf(Confirmed.class);
         assertThat(check(receipt, other.node())).isInstanceOf(Unchecked.class);
+    }
+
+    @Test
+    void aNodeThatDatesTheBlockBackIsContradicted() {
+        EthereumNode backdating = new EthereumNode(request -> Bytes.utf8(Bytes.wrap(chain.post(request))
+                        .toUtf8()
+                        .replace(EthereumNode.hex(FakeEthereum.GENESIS.getEpochSecond() + 12), "0x1"))
+                .toArray());
+
+        assertThat(check(receipt, backdating, chain.node())).isInstanceOf(Refuted.class);
+        assertThat(check(receipt, chain.node(), chain.node())).isInstanceOf(Confirmed.class);
     }
 
     @Test

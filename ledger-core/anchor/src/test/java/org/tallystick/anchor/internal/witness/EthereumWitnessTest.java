@@ -51,7 +51,7 @@ class EthereumWitnessTest {
         passPatience();
         anchor.waits();
 
-        assertThat(finish().time()).isEqualTo(FakeEthereum.GENESIS.plusSeconds(12));
+        assertThat(finish().time()).isEqualTo(FakeEthereum.GENESIS.plusSeconds(24));
         assertThat(chain.received).hasSize(1);
     }
 
@@ -102,7 +102,7 @@ class EthereumWitnessTest {
         assertThat(anchor.fails()).contains("reorganised");
 
         chain.lies.clear();
-        assertThat(finish().time()).isEqualTo(FakeEthereum.GENESIS.plusSeconds(24));
+        assertThat(finish().time()).isEqualTo(FakeEthereum.GENESIS.plusSeconds(36));
         assertThat(chain.received).hasSize(1);
     }
 

@@ -101,6 +101,20 @@ export function historyIn(encoded) {
   return readHistory(ByteReader.whole(encoded, readEvidence).checkpoint);
 }
 
+/**
+ * Whether an anchor has the checkpoint and the receipts of an older copy, and was renewed at least as far.
+ * @param {Uint8Array} encoded from `splitAnchor`
+ * @param {Uint8Array} olderCopy
+ */
+export function keepsAllOf(encoded, olderCopy) {
+  const [newer, older] = [encoded, olderCopy].map((bytes) => ByteReader.whole(bytes, readEvidence));
+  const renewedLeaves = (/** @type {Evidence} */ { renewals }) => Math.max(0, ...renewals.map(({ size }) => size));
+  const hasReceipts = older.receipts.every((kept) =>
+    newer.receipts.some(({ kind, bytes }) => kind === kept.kind && isSameBytes(bytes, kept.bytes)),
+  );
+  return isSameBytes(newer.checkpoint, older.checkpoint) && hasReceipts && renewedLeaves(newer) >= renewedLeaves(older);
+}
+
 /** @param {Evidence} evidence */
 async function checkRenewedTrees({ receipts, renewals }) {
   const earlier = [...receipts];

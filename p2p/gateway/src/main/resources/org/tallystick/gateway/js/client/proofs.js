@@ -1,5 +1,5 @@
 // Verifies a proof file, in the steps of "Proof file" in docs/reference/formats.md.
-import { checkAnchor, historyIn, splitAnchor } from './anchors.js';
+import { checkAnchor, historyIn, keepsAllOf, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
 import { LedgerError, check, checkProven } from './errors.js';
@@ -227,16 +227,13 @@ export async function verifyProof(
 export async function addAnchor(client, file, { above = 0 } = {}) {
   const { proof, anchor: kept } = splitAnchor(file);
   const { height } = await verifyProof(client.genesis, proof, client.trust);
-  const own = kept && historyIn(kept);
-  const isRenewal = own !== null && own.size > Number(above);
-  const fetched = await client.bytes(`/v1/proofs/anchors/${height}?above=${isRenewal ? own.size - 1 : Number(above)}`);
+  const keptSize = kept ? historyIn(kept).size : 0;
+  const renewed = keptSize > Number(above) ? kept : null;
+  const fetched = await client.bytes(`/v1/proofs/anchors/${height}?above=${renewed ? keptSize - 1 : Number(above)}`);
   const anchored = await verifyProof(client.genesis, join(proof, fetched), client.trust);
-  checkProven(anchored.anchor, 'the gateway has sent no anchor');
-  check(
-    !isRenewal || anchored.anchor.root === own.root,
-    'this ledger does not have the anchor that the file has',
-    'OTHER_ANCHOR',
-  );
+  const { anchor } = splitAnchor(anchored.file);
+  checkProven(anchor, 'the gateway has sent no anchor');
+  check(!renewed || keepsAllOf(anchor, renewed), 'this ledger lacks the anchor that the file has', 'OTHER_ANCHOR');
   return anchored;
 }
 

@@ -40,6 +40,7 @@ export function anchorNote({ size, existedBy, receipts }, linksToTrust = true) {
   return note(
     existedBy ? 'good' : 'warn',
     el('strong', headline),
+    existedBy && el('p', t('anchor.earlier')),
     el('p', phrase('anchor.size', { size: number(size) })),
     receipts.map(receiptSentence),
     linksToTrust && el('p', el('small', link('trust', t('trust.authorities')))),

@@ -167,6 +167,7 @@ export const EN = {
   'anchor.renew': 'Fetch the anchor again, with its renewals',
   'anchor.download': 'Download the proof with its anchor',
   'anchor.existedBy': 'This existed no later than {time}, witnessed by {witness}',
+  'anchor.earlier': 'Any earlier time is only the word of the ledger.',
   'anchor.unconfirmed': 'No witness that you trust confirms when this existed',
   'anchor.size': 'The anchor covers the first {size} blocks.',
   'anchor.confirmed': 'The stamp of {witness} holds until {end}; fetch the anchor again by then.',

@@ -174,6 +174,7 @@ export const NL = {
   'anchor.renew': 'Haal het anker opnieuw op, met zijn vernieuwingen',
   'anchor.download': 'Download het bewijs met zijn anker',
   'anchor.existedBy': 'Dit bestond uiterlijk op {time}, met als getuige {witness}',
+  'anchor.earlier': 'Elke eerdere tijd berust alleen op het grootboek.',
   'anchor.unconfirmed': 'Geen getuige die u vertrouwt bevestigt wanneer dit bestond',
   'anchor.size': 'Het anker omvat de eerste {size} blokken.',
   'anchor.confirmed': 'Het stempel van {witness} geldt tot {end}; haal het anker dan opnieuw op.',

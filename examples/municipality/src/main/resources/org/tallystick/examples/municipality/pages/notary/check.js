@@ -4,6 +4,7 @@
 /** @import { NotarizedFile, NotaryProof } from './proof-file.js' */
 /** @import { Proven } from './verdict.js' */
 import { anchorNote } from '../../js/page/anchors.js';
+import { safeText } from '../../tallystick.js';
 import {
   card,
   disclosure,
@@ -20,7 +21,7 @@ import {
 import { dropField, hashingBar, openProof, saveProof } from './files.js';
 import { proofForOne } from './proof-file.js';
 import { t } from './texts.js';
-import { compareFiles, verifyNotarized } from './verdict.js';
+import { compareFiles, existedBy, verifyNotarized } from './verdict.js';
 
 /**
  * @typedef {object} Checker
@@ -30,6 +31,14 @@ import { compareFiles, verifyNotarized } from './verdict.js';
  */
 
 const MAX_LINES = 20;
+
+/**
+ * The sender chooses the names of files. None may pass for words of the verdict, or turn them round.
+ * @param {string} name
+ */
+function quoted(name) {
+  return safeText(JSON.stringify(name));
+}
 
 /** @param {string[]} items */
 function firstLines(items) {
@@ -42,22 +51,25 @@ function firstLines(items) {
  * @param {Proven} proven
  * @param {NotarizedFile[]} given
  */
-function conclusion({ entry, files, ledger }, given) {
+function conclusion(proven, given) {
+  const { entry, files, ledger } = proven;
   const time = formatMoment(entry.time);
   if (given.length === 0) {
-    const names = files.map((file) => file.name).sort();
+    const names = files.map((file) => quoted(file.name)).sort();
     return note('warn', el('strong', t('check.notCompared')), el('p', t('check.covers', { time })), firstLines(names));
   }
   const compared = compareFiles(files, given);
-  const differing = compared.filter(({ provenAs }) => provenAs === null).map(({ name }) => name);
+  const differing = compared.filter(({ provenAs }) => provenAs === null).map(({ name }) => quoted(name));
   if (differing.length > 0) {
     return note('bad', el('strong', t('check.differs', { count: differing.length })), firstLines(differing));
   }
   const names = compared.map(({ name, provenAs }) =>
-    provenAs === name ? name : t('check.renamed', { name, earlier: provenAs ?? '' }),
+    provenAs === name ? quoted(name) : t('check.renamed', { name: quoted(name), earlier: quoted(provenAs ?? '') }),
   );
+  const existed = t('check.existed', { count: given.length, time: formatMoment(existedBy(proven)) });
   return [
-    note('good', el('strong', t('check.existed', { count: given.length, time })), firstLines(names)),
+    note('good', el('strong', existed), firstLines(names)),
+    ledger.anchor?.existedBy && el('p', t('check.recorded', { time })),
     entry.version > 1 && el('p', t('check.version', { version: entry.version })),
     ledger.anchor ? anchorNote(ledger.anchor, false) : el('p', t('check.noAnchor')),
   ];
@@ -85,7 +97,7 @@ function particulars({ proof, entry, ledger }) {
 /** @param {Proven} proven */
 function cutForm({ proof, files }) {
   const sorted = files.toSorted((first, second) => first.name.localeCompare(second.name));
-  const options = Object.fromEntries(sorted.map((file, index) => [index, file.name]));
+  const options = Object.fromEntries(sorted.map((file, index) => [index, safeText(file.name)]));
   /** @param {Record<string, string>} values */
   const run = async ({ shown }) => {
     const file = sorted[Number(shown)];

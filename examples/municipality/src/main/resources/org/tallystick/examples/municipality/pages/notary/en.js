@@ -37,6 +37,7 @@ export default {
   'check.unproven': 'This file proves nothing here. It is damaged, forged, or of another ledger.',
   'check.notCompared': 'The proof is valid, but no document was compared. Choose the documents too.',
   'check.covers': 'It was recorded on {time}, for:',
+  'check.recorded': 'The members of the ledger give {time} as the time of recording.',
   'check.renamed': '{name} (recorded as {earlier})',
   'check.more': 'And {count:number} more.',
   'check.version': 'This is version {version}. Its signer has also signed the version before it.',
@@ -84,5 +85,6 @@ export default {
   'reason.NotaryFullToday': 'The notary has reached its limit for today. Please try again tomorrow.',
   'reason.NoCertificate': 'This file has no certificate in the format PEM.',
   'reason.NOT_ANCHORED_YET': 'No witness has seen this yet. Please try again tomorrow.',
+  'reason.OTHER_ANCHOR': 'This ledger does not have the witness of your proof. Keep the proof.',
   'reason.ANCHOR_UNAVAILABLE': 'This site cannot add a witness to this proof.',
 };

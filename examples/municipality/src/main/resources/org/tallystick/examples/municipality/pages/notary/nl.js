@@ -38,6 +38,7 @@ export default {
   'check.unproven': 'Dit bestand bewijst hier niets. Het is beschadigd, vervalst of van een ander grootboek.',
   'check.notCompared': 'Het bewijs is geldig, maar er is geen document vergeleken. Kies ook de documenten.',
   'check.covers': 'Het is vastgelegd op {time}, voor:',
+  'check.recorded': 'De leden van het grootboek noemen {time} als tijd van vastlegging.',
   'check.renamed': '{name} (vastgelegd als {earlier})',
   'check.more': 'En nog {count:number}.',
   'check.version': 'Dit is versie {version}. De ondertekenaar heeft ook de vorige versie ondertekend.',
@@ -86,5 +87,6 @@ export default {
   'reason.NotaryFullToday': 'De notaris heeft voor vandaag zijn grens bereikt. Probeer het morgen opnieuw.',
   'reason.NoCertificate': 'Dit bestand bevat geen certificaat in PEM-formaat.',
   'reason.NOT_ANCHORED_YET': 'Nog geen getuige heeft dit gezien. Probeer het morgen opnieuw.',
+  'reason.OTHER_ANCHOR': 'Dit grootboek heeft de getuige van uw bewijs niet. Bewaar het bewijs.',
   'reason.ANCHOR_UNAVAILABLE': 'Deze site kan geen getuige aan dit bewijs toevoegen.',
 };

@@ -22,6 +22,7 @@ const CONTRACT = 'notary';
 const TABLE_OF_ENTRIES = 1;
 const RECORD_NAME = join(utf8('Notarization'), 0);
 const LONG_OFFSET = 1n << 63n;
+const MINUTE = 60_000;
 
 /**
  * @param {ByteReader} input
@@ -46,6 +47,17 @@ export async function verifyNotarized(proof, genesis, trust) {
   const value = ledger.values.find((claim) => claim.space === CONTRACT && claim.key === key)?.value;
   checkProven(value, "the ledger's proof has no entry for these files");
   return { proof, entry: ByteReader.whole(value, readEntry), files: filesIn(proof.tree), ledger };
+}
+
+/**
+ * The time by which the files existed, rounded up to the minute that a page shows. With a witness it is the witness's: members
+ * who date an entry back can have it stamped today.
+ * @param {Proven} proven
+ * @returns {number} Unix milliseconds
+ */
+export function existedBy({ entry, ledger }) {
+  const witnessed = ledger.anchor?.existedBy;
+  return Math.ceil((witnessed ? Date.parse(witnessed) : entry.time) / MINUTE) * MINUTE;
 }
 
 /**
