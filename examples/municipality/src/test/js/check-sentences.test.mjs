@@ -10,6 +10,7 @@ import {
 import { checkCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/verdict.js';
 import {
   ageInWords,
+  factsInWords,
   toneOf,
   valueInWords,
   verdictInWords,
@@ -74,4 +75,48 @@ test('a holder can type a challenge, and never signs a secret code of another ki
   const challenge = newChallenge();
   assert.deepEqual(challengeOf(` ${challenge.nonce.toLowerCase()}`), challenge);
   assert.throws(() => challengeOf(newCode('S')), { reason: 'NoChallenge' });
+});
+
+/**
+ * The verdict of a valid certificate that shows just these values.
+ * @param {Record<string, string>} values
+ * @param {'PROVEN' | 'NAMED'} subject
+ * @returns {Promise<Required<Awaited<ReturnType<typeof verdictOf>>>>}
+ */
+async function showing(values, subject) {
+  const { statement } = await verdictOf(recordedCase('PAPER, all fields'));
+  assert.ok(statement);
+  const shown = statement.shown.flatMap(({ field }) =>
+    values[field.name] ? { field, value: values[field.name] } : [],
+  );
+  return { outcome: 'VALID', statement: { ...statement, shown, subject } };
+}
+
+test('a minor who answers the challenge and hides the age gets no green, and the reader sees what is hidden', async () => {
+  const verdict = await showing({}, 'PROVEN');
+  assert.equal(toneOf(verdict, 0, 0), 'warn');
+  assert.equal(new Map(factsInWords(verdict.statement)).get('18 or older'), 'not shown');
+});
+
+test('a birth date alone is not given as a name', async () => {
+  const sentence = verdictInWords(await showing({ birth_date: '2001-02-03' }, 'PROVEN'), 0);
+  assert.match(sentence, /for the person whose phone/);
+});
+
+test("an issuer's words cannot break or turn the sentence, or pass for another issuer", async () => {
+  const verdict = await showing({ name: 'Eva\u202e\nx', birth_date: '2001-02-03' }, 'NAMED');
+  const words = { en: 'Delft (delft)\u061c', nl: '' };
+  verdict.statement.kind = { ...verdict.statement.kind, issuer: 'gouda\u202e', issuerName: words, title: words };
+  const facts = factsInWords(verdict.statement);
+  assert.doesNotMatch(verdictInWords(verdict, 0) + facts.join(), /[\u202e\u061c\n]/);
+  assert.deepEqual(facts[0], ['Issuer on the ledger', 'gouda\\u202e']);
+});
+
+test('a name that is written from right to left does not take the birth date with it', async () => {
+  const sentence = verdictInWords(await showing({ name: 'نور', birth_date: '2001-02-03' }, 'NAMED'), 0);
+  assert.ok(sentence.includes('\u2068نور\u2069, 3 February 2001'));
+});
+
+test('a clock that is behind the lists gives no green, since it hides their age', async () => {
+  assert.equal(toneOf(await verdictOf(recordedCase('PAPER, all fields')), HOUR, 0), 'warn');
 });

@@ -34,7 +34,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * certificates alone: the certified last header of an epoch has the hash of the next configuration. It follows a
  * recovery only if it is {@linkplain #acceptingRecoveries told to}, and then names it in the result.
  *
- * <p>Immutable; any thread may call it. To move on, make another with the {@link Verified#checkpoint() checkpoint} of a
+ * <p>Immutable; any thread may call it. To move on, call {@link #movedTo} with the {@link Verified#checkpoint() checkpoint} of a
  * result. That is as reliable as what the client trusts: an attacker who once held a quorum of an old epoch's keys could
  * make up another continuation of it, so a client that is seldom used should begin from a checkpoint that is recent.
  */
@@ -78,6 +78,11 @@ public final class LightClient {
         Set<Hash> all = new HashSet<>(accepted);
         all.addAll(ids);
         return new LightClient(trusted, finality, signatures, all);
+    }
+
+    /** The same, trusting this checkpoint instead. */
+    public LightClient movedTo(Checkpoint checkpoint) {
+        return new LightClient(checkpoint, finality, signatures, accepted);
     }
 
     /** The same with another provider of the signature rule. */

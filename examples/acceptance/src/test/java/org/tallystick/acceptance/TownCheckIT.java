@@ -81,7 +81,7 @@ class TownCheckIT extends TownBrowser {
         look(page, "1994) ingetrokken", "check-revoked");
     }
 
-    /** An answer counts once: offered again it is a copy, with and without a new challenge. */
+    /** A wrong answer leaves the challenge open. The right one counts once: offered again it is a copy, with and without a new challenge. */
     private void proveAgeOnly(Page page, HeldCertificate held) throws Exception {
         Kind kind = desk.knowledge()
                 .check(held.certificate().paper(), town.now())
@@ -94,6 +94,8 @@ class TownCheckIT extends TownBrowser {
         Challenge challenge =
                 new Challenge("in-person", page.innerText(".challenge .code").replace(" ", ""));
         String answer = CertificateHolder.answer(ageOnly, held.key(), challenge, town.now());
+        paste(page, ageOnly);
+        read(page, "Niet bewezen");
         paste(page, answer);
         look(page, "van wie de telefoon uw code heeft beantwoord", "check-proven");
         assertThat(page.innerText("main")).contains("18 jaar of ouder").doesNotContain("Noor", "1994");

@@ -24,6 +24,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 
@@ -39,8 +40,11 @@ public final class CertificateKnowledge {
     private final long height;
     private final Instant asOf;
     private final Catalogue catalogue;
+    private final Optional<Checkpoint> checkpoint;
 
-    private CertificateKnowledge(Hash chainId, long height, Instant asOf, Catalogue catalogue) {
+    private CertificateKnowledge(
+            Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Checkpoint> checkpoint) {
+        this.checkpoint = checkpoint;
         this.chainId = chainId;
         this.height = height;
         this.asOf = asOf;
@@ -59,20 +63,13 @@ public final class CertificateKnowledge {
             throw new MalformedException(
                     "the knowledge is not proven (" + rejected.reason() + "): " + rejected.message());
         }
-        return of((VerificationResult.Verified) result);
-    }
-
-    /**
-     * The knowledge in a proof that is verified already, for a caller that also keeps the proof's checkpoint.
-     *
-     * @throws MalformedException when the proof is about something else, or leaves a part out
-     */
-    public static CertificateKnowledge of(VerificationResult.Verified proof) throws MalformedException {
+        VerificationResult.Verified proof = (VerificationResult.Verified) result;
         try {
             Catalogue catalogue = proof.answer(new Certificates(), new Everything());
             BlockHeader block = proof.proof().subject();
+            Instant asOf = Instant.ofEpochMilli(block.timestamp());
             return new CertificateKnowledge(
-                    block.chainId(), block.height(), Instant.ofEpochMilli(block.timestamp()), catalogue);
+                    block.chainId(), block.height(), asOf, catalogue, Optional.of(proof.checkpoint()));
         } catch (ContractRevert | LedgerException e) {
             throw new MalformedException("the proof does not have all kinds, keys and lists of certificates", e);
         }
@@ -80,7 +77,7 @@ public final class CertificateKnowledge {
 
     /** Knowledge without a proof, for a host that has asked its own node. */
     public static CertificateKnowledge trusting(Hash chainId, long height, Instant asOf, Catalogue catalogue) {
-        return new CertificateKnowledge(chainId, height, asOf, catalogue);
+        return new CertificateKnowledge(chainId, height, asOf, catalogue, Optional.empty());
     }
 
     /** The height of the block that it is from. */
@@ -99,15 +96,23 @@ public final class CertificateKnowledge {
     }
 
     /**
-     * The newer of the two. Always update through this: an old file is a valid proof too, and lacks the latest revocations.
+     * The knowledge in a file if that is newer, and else this. Always update through this. An old file is a valid proof too, and
+     * lacks the latest revocations; and validators that have been replaced can still sign a file that the genesis leads to.
      *
-     * @throws IllegalArgumentException when they are of different ledgers
+     * @param client as for {@link #verify}; the file is verified from its checkpoint or this knowledge's, whichever is later
+     * @throws MalformedException as {@link #verify}, also for a file of earlier validators; go on with this knowledge
+     * @throws IllegalArgumentException when the client is of another ledger
      */
-    public CertificateKnowledge orNewer(CertificateKnowledge other) {
-        if (!chainId.equals(other.chainId)) {
-            throw new IllegalArgumentException("the knowledge is of another ledger");
+    public CertificateKnowledge updatedBy(LightClient client, Bytes file) throws MalformedException {
+        if (!chainId.equals(client.trusted().chainId())) {
+            throw new IllegalArgumentException("the client is of another ledger");
         }
-        return other.height > height ? other : this;
+        LightClient latest = checkpoint
+                .filter(own -> own.height() > client.trusted().height())
+                .map(client::movedTo)
+                .orElse(client);
+        CertificateKnowledge offered = verify(latest, file);
+        return offered.height > height ? offered : this;
     }
 
     /** Checks a text in either form, without asking the bearer for a proof. Never throws on bad input. */

@@ -1,7 +1,6 @@
 package org.tallystick.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
 import org.tallystick.contracts.certificate.Certificates;
-import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 
 class CertificateKnowledgeTest {
@@ -88,12 +86,5 @@ class CertificateKnowledgeTest {
         }
         assertThat(knowledge.check(certificate.paper(), Instant.MAX).status()).isEqualTo(Status.EXPIRED);
         assertThat(knowledge.check(certificate.paper(), Instant.MIN).status()).isEqualTo(Status.VALID);
-    }
-
-    @Test
-    void knowledgeOfAnotherLedgerIsNoUpdate() {
-        CertificateKnowledge other = CertificateKnowledge.trusting(Hash.ZERO, 99, Delft.ENDS, knowledge.catalogue());
-
-        assertThatIllegalArgumentException().isThrownBy(() -> knowledge.orNewer(other));
     }
 }

@@ -1,5 +1,8 @@
 package org.tallystick.certificates;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -12,11 +15,15 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.Change.SetDelay;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contracts.certificate.CertificateRecords.Define;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
 import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -77,11 +84,35 @@ class CertificateLedgerIT {
                                 all.stream().map(each -> each.toJson(knowledge)).toList())));
     }
 
+    /** Validators are replaced by a new epoch. Any change of the configuration begins one, and this needs no second node. */
+    @Test
+    void aLongerBranchOfAnEpochThatHasEndedIsNoUpdate() throws Exception {
+        decideAndProve(Delft.START, CheckCases.founding());
+        decideAndProve(Delft.day(1), new SetDelay(1));
+        Bytes honest = decideAndProve(Delft.day(2), new Refresh());
+        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        CertificateKnowledge known = CertificateKnowledge.verify(client, honest);
+
+        InMemoryStorage branch = new InMemoryStorage();
+        Bytes longer = decideAndProve(branch, Delft.day(3), CheckCases.founding());
+        for (int day = 4; CertificateKnowledge.verify(client, longer).height() <= known.height(); day++) {
+            longer = decideAndProve(branch, Delft.day(day), new Define(Delft.extract("issuer " + day)));
+        }
+        Bytes forged = longer;
+
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, forged));
+        assertThat(known.updatedBy(client, honest)).isSameAs(known);
+    }
+
     private Bytes decideAndProve(Instant now, Call<?>... calls) {
+        return decideAndProve(storage, now, calls);
+    }
+
+    private Bytes decideAndProve(InMemoryStorage blocks, Instant now, Call<?>... calls) {
         try (Ledger ledger = Ledger.builder()
                 .genesis(genesis)
                 .identity(identity)
-                .storage(storage)
+                .storage(blocks)
                 .transport(new NoTransport())
                 .engine(new BftEngine())
                 .contract(new Certificates())

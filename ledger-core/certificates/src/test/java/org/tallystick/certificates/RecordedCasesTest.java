@@ -89,8 +89,14 @@ class RecordedCasesTest {
         CertificateKnowledge older = CertificateKnowledge.verify(client, bytes("olderKnowledge"));
         CertificateKnowledge newer = CertificateKnowledge.verify(client, bytes("knowledge"));
 
-        assertThat(older.orNewer(newer)).isSameAs(newer);
-        assertThat(newer.orNewer(older)).isSameAs(newer);
+        assertThat(older.updatedBy(client, bytes("knowledge")).height()).isEqualTo(newer.height());
+        assertThat(newer.updatedBy(client, bytes("olderKnowledge"))).isSameAs(newer);
+    }
+
+    @Test
+    void knowledgeOfAnotherLedgerIsNoUpdate() {
+        assertThatExceptionOfType(IllegalArgumentException.class)
+                .isThrownBy(() -> Delft.knowledge().updatedBy(client, bytes("knowledge")));
     }
 
     private Bytes bytes(String name) throws MalformedException {

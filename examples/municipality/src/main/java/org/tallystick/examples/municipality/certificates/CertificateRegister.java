@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.certificates;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
@@ -41,18 +40,28 @@ record CertificateRegister(Kit kit) {
         return TownCatalogue.of(kit).viewOf(version);
     }
 
-    /** The transaction fails if the holder renews one meanwhile, which would else leave the new certificate valid. */
+    /** Of a revocation and the holder's renewal, the later one fails. Else the new certificate would stay valid. */
     void revoke(RevokeCertificates wish, WriteRequest request) {
         List<Version<CertificateDossier>> versions =
                 wish.ids().stream().distinct().map(this::get).toList();
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        List<Call<?>> calls = versions.stream()
-                .filter(version -> !hasEnded(catalogue, version))
-                .flatMap(version -> Stream.<Call<?>>of(
-                        kit.dossiers().whileCurrent(version), version.value().revocation()))
-                .toList();
-        Operation.require(!calls.isEmpty(), "NothingToDo");
+        Operation.require(!versions.stream().allMatch(version -> hasEnded(catalogue, version)), "NothingToDo");
+        List<Call<?>> calls = new ArrayList<>();
+        for (Version<CertificateDossier> version : versions) {
+            CertificateDossier dossier = version.value();
+            if (mayBeRenewed(catalogue, dossier)) { // a further version overtakes a renewal that is under way
+                request.file(version.revise(dossier), dossier.revocation());
+            } else if (!hasEnded(catalogue, version)) {
+                calls.addAll(List.of(kit.dossiers().whileCurrent(version), dossier.revocation()));
+            }
+        }
         request.callTogether(calls);
+    }
+
+    private static boolean mayBeRenewed(TownCatalogue catalogue, CertificateDossier dossier) {
+        CertificateStanding standing = catalogue.standingOf(dossier.issued());
+        return dossier.holderKey().isPresent()
+                && (standing == CertificateStanding.VOUCHED || standing == CertificateStanding.KEY_STOLEN);
     }
 
     /** Without its dossier a certificate could not be revoked any more. */

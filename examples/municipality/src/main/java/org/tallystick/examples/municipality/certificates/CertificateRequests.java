@@ -60,14 +60,15 @@ record CertificateRequests(Kit kit, Issuing issuing) {
         return point.size() == POINT_BYTES && (point.get(0) == 2 || point.get(0) == 3);
     }
 
+    /** Reads the request before its answer. Else an answer between the two would hide both, and the phone would stop asking. */
     Collected collect(CollectCertificate wish, Request request) {
+        boolean waits = find(wish.request())
+                .filter(found -> found.value().asker().equals(request.caller()))
+                .isPresent();
         Optional<Version<CertificateDossier>> answered = kit.dossiers()
                 .find(answerTo(wish.request()), CertificateDossier.class)
                 .filter(found -> found.value().asker().equals(Optional.of(request.caller())));
         if (answered.isEmpty()) {
-            boolean waits = find(wish.request())
-                    .filter(found -> found.value().asker().equals(request.caller()))
-                    .isPresent();
             return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
         }
         // No officer has seen who asked for paper, so that key must learn nothing of what was printed.

@@ -80,9 +80,15 @@ final class BenchCounter {
 
     /** The service forgets all that is not on the ledger or in the folder of keys. */
     void restart() {
-        service = new BenchService(benchKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
+        service = serviceOn(kit);
+    }
+
+    /** A further server of the town, which reads through the given kit. */
+    BenchService serviceOn(Kit seen) {
+        BenchService started = new BenchService(benchKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
         CertificatesPart.install(
-                new Organisation(kit, "Kerfstede", URI.create("https://kerfstede.example/app/")), service);
+                new Organisation(seen, "Kerfstede", URI.create("https://kerfstede.example/app/")), started);
+        return started;
     }
 
     AccountId account(String name) {

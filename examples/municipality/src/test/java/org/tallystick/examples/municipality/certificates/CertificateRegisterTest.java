@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Kit;
 import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
@@ -18,6 +20,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.E
 import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseExpiredCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.model.Hash;
@@ -83,5 +86,20 @@ class CertificateRegisterTest {
         counter.carryOut(new EraseExpiredCertificates());
 
         assertThat(counter.officer(new FindCertificates(""))).containsExactly(bram.line());
+    }
+
+    @Test
+    void aRenewalThatIsUnderWayDoesNotOutliveTheRevocation() {
+        CertificateView vouched = counter.onPhone();
+        Hash id = vouched.line().id();
+        counter.stealAndVouch();
+        counter.admitKey();
+        Runnable revoke = () -> counter.officer(new RevokeCertificates(List.of(id)));
+        Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, revoke);
+
+        BenchTown.assertRefused(
+                "Overtaken", () -> counter.serviceOn(racing).call(counter.phone, new RenewCertificate(id)));
+
+        assertThat(counter.standing(vouched)).isEqualTo(CertificateStanding.REVOKED);
     }
 }

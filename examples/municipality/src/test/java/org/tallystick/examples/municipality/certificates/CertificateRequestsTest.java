@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Kit;
 import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Status;
@@ -115,5 +116,16 @@ class CertificateRequestsTest {
         counter.refuses("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
         counter.refuses("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
         BenchTown.assertRefused("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
+    }
+
+    @Test
+    void aPhoneThatAsksWhileTheOfficerAnswersIsNotToldThatItsRequestHasEnded() {
+        RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
+        Runnable answer = () -> counter.officer(new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+        Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, answer);
+
+        Collected collected = counter.serviceOn(racing).call(counter.phone, new CollectCertificate(ticket.id()));
+
+        assertThat(collected.outcome()).isEqualTo(RequestOutcome.DELIVERED);
     }
 }

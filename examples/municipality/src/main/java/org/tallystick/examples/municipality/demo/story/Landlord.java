@@ -42,16 +42,23 @@ final class Landlord {
         return knowledge;
     }
 
-    /** Fetches the town's knowledge, and verifies it from the genesis. */
+    /** Fetches the town's knowledge, and verifies it from the genesis or from what it knew. */
     void update() {
         long height = scene.town().node(MadeUpTown.TOWN).head().height();
         Patience.await("knowledge of block " + height, () -> {
             Bytes file = desk.knowledgeFile();
             largestFile = Math.max(largestFile, file.size());
-            CertificateKnowledge fetched = updates.of(() -> read(file)).orElseThrow();
-            knowledge = knowledge == null ? fetched : knowledge.orNewer(fetched);
+            knowledge = updates.of(() -> updated(file)).orElseThrow();
             return knowledge.height() >= height;
         });
+    }
+
+    private Optional<CertificateKnowledge> updated(Bytes file) {
+        try {
+            return knowledge == null ? read(file) : Optional.of(knowledge.updatedBy(client, file));
+        } catch (MalformedException rejected) {
+            return Optional.empty();
+        }
     }
 
     /** The knowledge in a file, if that proves any. */
@@ -109,7 +116,7 @@ final class Landlord {
     /** Is handed an old file, which is a valid proof still, and the present one with a byte changed. */
     void resistFalseUpdates(Bytes old) {
         long height = knowledge.height();
-        knowledge = knowledge.orNewer(read(old).orElseThrow());
+        knowledge = updated(old).orElse(knowledge);
         scene.verdicts().expect("old knowledge offered again", height, knowledge.height());
         Bytes file = desk.knowledgeFile();
         for (int place = file.size() - 1; place > 0; place -= file.size() / DAMAGED_PLACES) {

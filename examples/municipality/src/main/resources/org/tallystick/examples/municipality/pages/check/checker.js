@@ -3,7 +3,6 @@ import { qrPicture } from '../common/qr-picture.js';
 import { readQrPhoto, scanQr } from '../common/scan.js';
 import {
   MINUTE,
-  SECOND,
   card,
   codeBlock,
   disclosure,
@@ -12,8 +11,6 @@ import {
   explain,
   facts,
   fill,
-  formatMoment,
-  language,
   note,
   output,
   row,
@@ -22,27 +19,18 @@ import {
 import { newChallenge } from './challenge.js';
 import { MAX_TEXT_LENGTH } from './format/certificate.js';
 import { checkCertificate } from './format/verdict.js';
-import { ageInWords, isStale, toneOf, valueInWords, verdictInWords } from './sentence.js';
+import { ageInWords, factsInWords, isStale, toneOf, verdictInWords } from './sentence.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../parts.js' */
 /** @import { Knowledge } from './format/knowledge.js' */
 /** @import { Challenge } from './format/sd-jwt.js' */
-/** @import { Statement, Verdict } from './format/verdict.js' */
+/** @import { Verdict } from './format/verdict.js' */
 
 const CHALLENGE_LIFETIME = 10 * MINUTE;
 
 /** Some browsers send what is typed to a service that checks its spelling, or keep it to fill in forms. */
 const PRIVATE_FIELD = { autocomplete: 'off', autocorrect: 'off', autocapitalize: 'off', spellcheck: 'false' };
-
-/** @param {Statement} statement */
-function shownFacts({ shown, issuedAt, validUntil }) {
-  return facts(
-    ...shown.map((item) => [item.field.label[language], el('b', valueInWords(item))]),
-    [t('fact.issued'), formatMoment(issuedAt * SECOND)],
-    [t('fact.ends'), formatMoment(validUntil * SECOND)],
-  );
-}
 
 /**
  * @param {Verdict} verdict
@@ -57,7 +45,7 @@ function verdictNote(verdict, asOf, now) {
     toneOf(verdict, asOf, now),
     el('p.verdict', el('strong', sentence.slice(0, endOfGist)), sentence.slice(endOfGist)),
     mayBeRevoked && el('p', t('check.stale', { age: ageInWords(asOf, now) })),
-    verdict.statement && shownFacts(verdict.statement),
+    verdict.statement && facts(...factsInWords(verdict.statement)),
   );
 }
 
@@ -139,8 +127,9 @@ class Checker {
     const open = this.#open;
     ensure(!open || now < open.ends, 'ChallengeOver');
     const verdict = await checkCertificate(knowledge, text, now, open?.challenge);
-    if (open && open === this.#open && verdict.outcome !== 'UNREADABLE') {
-      this.#closeChallenge(); // a second answer to it could be a copy of the first
+    // A second answer could be a copy of the first. After a wrong one the next text still has to answer.
+    if (open && open === this.#open && verdict.outcome === 'VALID') {
+      this.#closeChallenge();
     }
     return verdictNote(verdict, knowledge.time, now);
   }

@@ -32,6 +32,8 @@ export default {
   'value.yes': 'yes',
   'value.no': 'no',
   'value.notAtIssue': 'no, not on the day of issue',
+  'value.hidden': 'not shown',
+  'fact.issuer': 'Issuer on the ledger',
   'fact.issued': 'Issued',
   'fact.ends': 'Ends',
 

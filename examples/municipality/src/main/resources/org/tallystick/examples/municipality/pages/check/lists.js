@@ -1,12 +1,10 @@
 // Says how old the checker's knowledge is, and whom it trusts. Readers know the knowledge as "the lists".
 import { MINUTE, disclosure, el, explain, facts, fill, isUnreachable, note, problem } from '../kit/kit.js';
-import { ageInWords, isStale } from './sentence.js';
+import { ageInWords, isClockBehind, isStale } from './sentence.js';
 import { t } from './texts.js';
 
 /** @import { Genesis, LedgerError } from '../../tallystick.js' */
 /** @import { Renewal } from './store.js' */
-
-const CLOCK_TOLERANCE = 5 * MINUTE;
 
 /**
  * Why the lists could not be replaced.
@@ -48,7 +46,7 @@ export function listsStatus(first, signal) {
     fill(
       age,
       isStale(time, now) ? note('warn', words, ' ', t('lists.stale')) : el('p.soft', words),
-      time - now > CLOCK_TOLERANCE && note('warn', t('lists.clockBehind')),
+      isClockBehind(time, now) && note('warn', t('lists.clockBehind')),
     );
   }
 

@@ -34,6 +34,8 @@ export default {
   'value.yes': 'ja',
   'value.no': 'nee',
   'value.notAtIssue': 'nee, niet op de dag van afgifte',
+  'value.hidden': 'niet getoond',
+  'fact.issuer': 'Uitgever in het grootboek',
   'fact.issued': 'Afgegeven',
   'fact.ends': 'Loopt af',
 

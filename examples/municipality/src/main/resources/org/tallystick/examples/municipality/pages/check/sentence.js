@@ -1,12 +1,24 @@
 // A verdict, and the age of the checker's knowledge, in words. Nothing here needs a document.
+import { safeText } from '../../js/client/errors.js';
 import { DATE } from '../../js/client/scalars.js';
-import { DAY, HOUR, MINUTE, SECOND, formatDay, language } from '../kit/kit.js';
+import { DAY, HOUR, MINUTE, SECOND, formatDay, formatMoment, language } from '../kit/kit.js';
+import { namesSubject } from './format/verdict.js';
 import { t } from './texts.js';
 
 /** @import { Statement, Verdict } from './format/verdict.js' */
 
 /** Older knowledge gets a warning, and no green verdict. */
 const FRESH = DAY;
+const CLOCK_TOLERANCE = 5 * MINUTE;
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
+
+/**
+ * An issuer's words, such that they neither hide nor reorder the words around them.
+ * @param {string} text
+ */
+function contained(text) {
+  return RIGHT_TO_LEFT.test(text) ? `\u2068${safeText(text)}\u2069` : safeText(text);
+}
 
 /** @param {Statement['shown'][number]} shown */
 function isTooYoung({ field, value }) {
@@ -25,7 +37,26 @@ export function valueInWords({ field, value }) {
     return t(value === 'true' ? 'value.yes' : 'value.no');
   }
   // A register can have 1960-00-00 for a birthday that is not known.
-  return field.type === 'DATE' && DATE.toNumber(value) !== undefined ? formatDay(value) : value;
+  return field.type === 'DATE' && DATE.toNumber(value) !== undefined ? formatDay(value) : contained(value);
+}
+
+/**
+ * The lines below the sentence. Hidden fields stand there too, or a reader could take one for answered.
+ * @param {Statement} statement
+ * @returns {[string, string][]} label and value
+ */
+export function factsInWords({ kind, shown, issuedAt, validUntil }) {
+  /** @type {[string, string][]} */
+  const fields = kind.fields.map((field) => {
+    const item = shown.find((candidate) => candidate.field === field);
+    return [contained(field.label[language]), item ? valueInWords(item) : t('value.hidden')];
+  });
+  return [
+    [t('fact.issuer'), contained(kind.issuer)],
+    ...fields,
+    [t('fact.issued'), formatMoment(issuedAt * SECOND)],
+    [t('fact.ends'), formatMoment(validUntil * SECOND)],
+  ];
 }
 
 /** @param {Statement | undefined} statement */
@@ -37,7 +68,7 @@ function namesIn(statement) {
 /** @param {Statement} statement of a valid certificate */
 function forWhom(statement) {
   const names = namesIn(statement);
-  const isNamedToo = statement.subject === 'PROVEN' && names !== '';
+  const isNamedToo = statement.subject === 'PROVEN' && namesSubject(statement.kind, statement.shown);
   return isNamedToo ? t('whom.provenAndNamed', { names }) : t(`whom.${statement.subject}`, { names });
 }
 
@@ -57,9 +88,9 @@ export function verdictInWords({ outcome, statement }, asOf) {
   return t(`verdict.${outcome}`, {
     asOf,
     certificate,
-    title: title[language],
+    title: contained(title[language]),
     // An issuer chooses its own name. Only the one in brackets is given by the ledger's governors.
-    issuer: `${issuerName[language]} (${issuer})`,
+    issuer: `${contained(issuerName[language])} (${contained(issuer)})`,
     whom: forWhom(statement),
     from: statement.issuedAt * SECOND,
   });
@@ -75,19 +106,29 @@ export function isStale(asOf, now) {
 }
 
 /**
+ * @param {number} asOf the time of the knowledge
+ * @param {number} now
+ * @returns {boolean} whether the device's clock is so wrong that the age of the knowledge is not known
+ */
+export function isClockBehind(asOf, now) {
+  return asOf - now > CLOCK_TOLERANCE;
+}
+
+/**
  * Green is only for a valid certificate that shows whose it is, by fresh knowledge. A genuine "not yet 18" is not
- * green either: a reader in a hurry sees only the colour.
+ * green either, nor is one that shows no field: a reader in a hurry sees only the colour.
  * @param {Verdict} verdict
  * @param {number} asOf
  * @param {number} now
  * @returns {'good' | 'warn' | 'bad'}
  */
 export function toneOf({ outcome, statement }, asOf, now) {
-  if (outcome !== 'VALID') {
+  if (outcome !== 'VALID' || !statement) {
     return 'bad';
   }
-  const needsCare = statement?.subject === 'NOT_SHOWN' || statement?.shown.some(isTooYoung) || isStale(asOf, now);
-  return needsCare ? 'warn' : 'good';
+  const { subject, shown } = statement;
+  const needsCare = subject === 'NOT_SHOWN' || shown.length === 0 || shown.some(isTooYoung);
+  return needsCare || isStale(asOf, now) || isClockBehind(asOf, now) ? 'warn' : 'good';
 }
 
 /**

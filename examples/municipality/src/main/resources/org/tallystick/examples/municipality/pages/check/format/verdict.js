@@ -79,8 +79,9 @@ function standingOf({ index, issuedAt, validUntil }, key, now) {
 /**
  * @param {Kind} kind
  * @param {Statement['shown']} shown
+ * @returns {boolean} whether all fields that identify are shown
  */
-function namesSubject({ fields }, shown) {
+export function namesSubject({ fields }, shown) {
   const identifying = fields.filter((field) => field.identifies);
   return identifying.length > 0 && identifying.every((wanted) => shown.some(({ field }) => field === wanted));
 }
