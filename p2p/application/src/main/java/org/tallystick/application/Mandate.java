@@ -186,6 +186,13 @@ public final class Mandate {
         return this;
     }
 
+    /** Gives the {@linkplain #office(String, String...) office} of a staff role a further role, up to an amount. */
+    public Mandate officeRole(String staffRole, String role, Amount upTo) {
+        AccountId office = new ApprovalsContract.Office(staffRole, organisation).account();
+        rights.add(new Grant(new Holder(role, office, organisation), new Terms(Optional.empty(), upTo)));
+        return this;
+    }
+
     /** Admits a further account of the organisation, and gives it some roles in the organisation's scope. */
     public Mandate account(AccountId account, String... roles) {
         if (hasMembers) {

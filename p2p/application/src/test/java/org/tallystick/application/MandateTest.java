@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
@@ -11,6 +12,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class MandateTest {
@@ -32,6 +34,17 @@ class MandateTest {
                         .filter(grant -> grant.holder().account().equals(SERVICE))
                         .map(AccessContract.Grant::holder))
                 .containsExactly(new AccessContract.Holder("clerk", SERVICE, "town"));
+    }
+
+    @Test
+    void anOfficeGetsARoleUpToAnAmount() {
+        AccountId office = new ApprovalsContract.Office("officer", "town").account();
+        Mandate mandate = new Mandate("town", SERVICE, List.of()).officeRole("officer", "certifier", Amount.of(60));
+
+        assertThat(mandate.calls())
+                .contains(new AccessContract.Grant(
+                        new AccessContract.Holder("certifier", office, "town"),
+                        new AccessContract.Terms(Optional.empty(), Amount.of(60))));
     }
 
     @Test

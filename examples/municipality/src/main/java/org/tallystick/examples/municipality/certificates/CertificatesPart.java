@@ -46,6 +46,9 @@ public final class CertificatesPart {
     /** All that one key of the service ever revokes, and so all that its thief can. The governors can raise it. */
     static final long MAX_REVOCATIONS = 20_000;
 
+    /** Kinds, keys and pages of vouchers. The largest of them take less than half of the room that all issuers share. */
+    static final long MAX_CATALOGUE_ENTRIES = 60;
+
     /** No limit that all strangers share, since one of them could use it up. */
     private static final Access EVERY_KEY = Access.of(caller -> true);
 
@@ -113,7 +116,8 @@ public final class CertificatesPart {
 
     /** Adds what an organisation needs to issue certificates, beside its service and its sign-in. */
     public static void addMandate(Mandate mandate) {
-        mandate.office(Town.OFFICER, Certificates.CERTIFIER)
+        mandate.office(Town.OFFICER)
+                .officeRole(Town.OFFICER, Certificates.CERTIFIER, Amount.of(MAX_CATALOGUE_ENTRIES))
                 .serviceRole(Certificates.REVOKER, Amount.of(MAX_REVOCATIONS));
     }
 }
