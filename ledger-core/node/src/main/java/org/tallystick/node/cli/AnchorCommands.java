@@ -102,7 +102,8 @@ final class AnchorCommands {
     /** The evidence; ends the command when there is none. */
     static AnchorEvidence found(Lookup lookup) {
         if (lookup instanceof Lookup.NotYet early) {
-            throw Exit.NOT_READY.because(early.message() + "; try again after the next anchor");
+            throw Exit.NOT_READY.because(early.message()
+ + "; try again after the next anchor. At a node that anchors, tallystick anchors --now makes one");
         } else if (lookup instanceof Lookup.Unavailable unavailable) {
             throw Exit.REJECTED.because(unavailable.message());
         }

@@ -33,7 +33,7 @@ final class Applicants {
                 new Entrance(
                         "Notary",
                         pages + "notary",
-                        "Drop files, and keep the proof. Its anchor follows within a minute."),
+                        "Drop files. A minute later, check the proof and add its outside witness."),
                 new Entrance(
                         "Advice", pages + "advice", "Five questions: does a ledger help, or is a database enough?"));
     }

@@ -57,7 +57,7 @@ public final class AnchorSchedule extends AnchorTask {
         return "This node makes no anchor: " + problem
                 + " (tried again by itself). The contract anchors must be in force,"
                 + " and the account " + ledger.account() + " needs the role " + Anchors.ANCHORER
-                + ": tallystick propose anchoring.";
+                + ": tallystick propose anchoring. Once that is decided, it starts within a minute.";
     }
 
     private Anchors.Publish publication(Anchor anchor) {

@@ -51,6 +51,10 @@ export function formatsIn(chosen) {
     formatDay: dateFormatter(locale, { dateStyle: 'long' }),
     /** Such as "5 Mar 2027, 14:30". */
     formatMoment: dateFormatter(locale, { dateStyle: 'medium', timeStyle: 'short' }),
+    /** Such as "5 Mar 2027, 14:30:05". */
+    formatSecond: dateFormatter(locale, { dateStyle: 'medium', timeStyle: 'medium' }),
+    /** Such as "5 March 2027 at 14:30". */
+    formatLongMoment: dateFormatter(locale, { dateStyle: 'long', timeStyle: 'short' }),
     /** Such as "March 2027". */
     formatMonth: dateFormatter(locale, { month: 'long', year: 'numeric' }),
     /** Such as "Mar 2027", for the axis of a chart. */
@@ -69,6 +73,8 @@ export function formatsIn(chosen) {
 export const {
   formatDay,
   formatMoment,
+  formatSecond,
+  formatLongMoment,
   formatMonth,
   formatShortMonth,
   formatMoney,

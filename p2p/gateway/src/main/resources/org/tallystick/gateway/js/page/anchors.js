@@ -9,6 +9,8 @@ import { phrase, t } from './texts.js';
 /** @import { Anchor, Proof } from '../../tallystick.js' */
 /** @import { Testimony } from '../client/anchors.js' */
 
+/** @typedef {(instant: string) => HTMLElement | string} ShowTime */
+
 /** @param {string} kind as the file has it */
 function kindName(kind) {
   if (kind === 'rfc3161' || kind === 'ethereum') {
@@ -17,10 +19,13 @@ function kindName(kind) {
   return quotedNames([kind]);
 }
 
-/** @param {Testimony} receipt */
-function receiptSentence({ status, kind, witness = '', time: stamped = '', validUntil = '', reason }) {
+/**
+ * @param {Testimony} receipt
+ * @param {ShowTime} showTime
+ */
+function receiptSentence({ status, kind, witness = '', time: stamped = '', validUntil = '', reason }, showTime) {
   if (status === 'CONFIRMED' || status === 'LAPSED') {
-    const values = { witness: quotedNames([witness]), time: time(stamped), end: time(validUntil) };
+    const values = { witness: quotedNames([witness]), time: showTime(stamped), end: showTime(validUntil) };
     return el('p', status === 'LAPSED' ? phrase('anchor.lapsed', values) : phrase('anchor.confirmed', values));
   }
   const values = { kind: kindName(kind) };
@@ -31,18 +36,19 @@ function receiptSentence({ status, kind, witness = '', time: stamped = '', valid
 /**
  * @param {Anchor} anchor
  * @param {boolean} [linksToTrust] false on a page that lacks that screen
+ * @param {ShowTime} [showTime] for a page whose other times are not in the reader's zone
  */
-export function anchorNote({ size, existedBy, receipts }, linksToTrust = true) {
+export function anchorNote({ size, existedBy, receipts }, linksToTrust = true, showTime = time) {
   const earliest = receipts.find((receipt) => receipt.status === 'CONFIRMED' && receipt.time === existedBy);
   const headline = existedBy
-    ? phrase('anchor.existedBy', { time: time(existedBy), witness: quotedNames([earliest?.witness ?? '']) })
+    ? phrase('anchor.existedBy', { time: showTime(existedBy), witness: quotedNames([earliest?.witness ?? '']) })
     : t('anchor.unconfirmed');
   return note(
     existedBy ? 'good' : 'warn',
     el('strong', headline),
     existedBy && el('p', t('anchor.earlier')),
     el('p', phrase('anchor.size', { size: number(size) })),
-    receipts.map(receiptSentence),
+    receipts.map((receipt) => receiptSentence(receipt, showTime)),
     linksToTrust && el('p', el('small', link('trust', t('trust.authorities')))),
   );
 }

@@ -177,7 +177,7 @@ export const NL = {
   'anchor.earlier': 'Elke eerdere tijd berust alleen op het grootboek.',
   'anchor.unconfirmed': 'Geen getuige die u vertrouwt bevestigt wanneer dit bestond',
   'anchor.size': 'Het anker omvat de eerste {size} blokken.',
-  'anchor.confirmed': 'Het stempel van {witness} geldt tot {end}; haal het anker dan opnieuw op.',
+  'anchor.confirmed': 'Het stempel van {witness} geldt tot {end}; haal het anker vóór die tijd opnieuw op.',
   'anchor.lapsed': '{witness} stempelde het op {time}. Dat verliep op {end}: haal het anker opnieuw op.',
   'anchor.unchecked': 'Niet gecontroleerd: {kind}.',
   'anchor.refuted': 'Vals: {kind}.',

@@ -186,7 +186,7 @@ export default {
   'ask.done': 'Uw aanvraag is ontvangen.',
   'show.title': 'Verklaring laten zien',
   'show.choose': 'Wat mag de ander zien?',
-  'show.prove': 'Bewijs dat zij van u is (niet verplicht)',
+  'show.prove': 'Bewijs dat de verklaring van u is (niet verplicht)',
   'show.proveExplained': 'Neem de code over van het scherm voor u. Beantwoord nooit een code die u is toegestuurd.',
   'show.scan': 'Code van de ander scannen',
   'show.challenge': 'Of typ de code',

@@ -1,6 +1,6 @@
 // What the officer's and the resident's screens share.
 /** @import { Child } from '../../parts.js' */
-import { badge, checkbox, el, facts, formatDay, formatMoment, language, read } from '../kit/kit.js';
+import { badge, checkbox, el, facts, formatDay, formatLongMoment, language, read } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /** @typedef {{nl: string, en: string}} Wording */
@@ -84,7 +84,7 @@ export function certificateFacts({ line, kind, values }, names = Object.keys(val
   return facts(
     ...shown.map((field) => [worded(field.label), valueText(field, values[field.name])]),
     [t('certificate.issuedAt'), formatDay(line.issuedAt)],
-    [t('certificate.validUntil'), formatMoment(line.validUntil)],
+    [t('certificate.validUntil'), formatLongMoment(line.validUntil)],
   );
 }
 

@@ -1,6 +1,6 @@
 // The reader's screen, on the town's page and in a saved copy. Checking sends nothing.
 /** @import { Child } from '../../parts.js' */
-/** @import { Genesis, LedgerError, Trust } from '../../tallystick.js' */
+/** @import { Anchor, Genesis, LedgerError, Trust } from '../../tallystick.js' */
 /** @import { NotarizedFile, NotaryProof } from './proof-file.js' */
 /** @import { Proven } from './verdict.js' */
 import { anchorNote } from '../../js/page/anchors.js';
@@ -13,6 +13,7 @@ import {
   form,
   formatList,
   formatMoment,
+  formatSecond,
   lines,
   note,
   problem,
@@ -47,6 +48,14 @@ function firstLines(items) {
 }
 
 /**
+ * What the witnesses say, in the town's time zone like the verdict beside it.
+ * @param {Anchor} anchor
+ */
+export function witnessNote(anchor) {
+  return anchorNote(anchor, false, formatSecond);
+}
+
+/**
  * The sentence that the reader came for. Nothing is green unless every chosen file is in the proof.
  * @param {Proven} proven
  * @param {NotarizedFile[]} given
@@ -71,7 +80,7 @@ function conclusion(proven, given) {
     note('good', el('strong', existed), firstLines(names)),
     ledger.anchor?.existedBy && el('p', t('check.recorded', { time })),
     entry.version > 1 && el('p', t('check.version', { version: entry.version })),
-    ledger.anchor ? anchorNote(ledger.anchor, false) : el('p', t('check.noAnchor')),
+    ledger.anchor ? witnessNote(ledger.anchor) : el('p', t('check.noAnchor')),
   ];
 }
 

@@ -23,7 +23,8 @@ export default {
   'done.saveAgain': 'Download the proof again',
   'done.keepCode': 'Your owner’s code, for later versions. Keep it secret, and apart from the proof.',
   'done.printCode': 'Print the code',
-  'done.anchorLater': 'Check your proof again tomorrow. You can then add a witness from outside the ledger.',
+  'done.anchorLater':
+    'Check your proof again later. Under “Strengthen this proof” you can then add an outside witness.',
   'check.tab': 'Check',
   'check.title': 'Check a proof',
   'check.lead': 'Your browser compares the documents with the proof. Nothing is sent.',
@@ -84,7 +85,7 @@ export default {
   'reason.NotNotarized': 'This ledger has not recorded these documents.',
   'reason.NotaryFullToday': 'The notary has reached its limit for today. Please try again tomorrow.',
   'reason.NoCertificate': 'This file has no certificate in the format PEM.',
-  'reason.NOT_ANCHORED_YET': 'No witness has seen this yet. Please try again tomorrow.',
+  'reason.NOT_ANCHORED_YET': 'No witness has seen this yet. Please try again later.',
   'reason.OTHER_ANCHOR': 'This ledger does not have the witness of your proof. Keep the proof.',
   'reason.ANCHOR_UNAVAILABLE': 'This site cannot add a witness to this proof.',
 };

@@ -24,7 +24,8 @@ export default {
   'done.saveAgain': 'Download het bewijs nogmaals',
   'done.keepCode': 'Uw eigenaarscode, voor latere versies. Houd die geheim, en bewaar hem niet bij het bewijs.',
   'done.printCode': 'Druk de code af',
-  'done.anchorLater': 'Controleer uw bewijs morgen opnieuw. U kunt dan een getuige van buiten het grootboek toevoegen.',
+  'done.anchorLater':
+    'Controleer uw bewijs later opnieuw. Onder ‘Versterk dit bewijs’ kunt u dan een getuige van buiten toevoegen.',
   'check.tab': 'Controleren',
   'check.title': 'Controleer een bewijs',
   'check.lead': 'Uw browser vergelijkt de documenten met het bewijs. Er wordt niets verstuurd.',
@@ -86,7 +87,7 @@ export default {
   'reason.NotNotarized': 'Dit grootboek heeft deze documenten niet vastgelegd.',
   'reason.NotaryFullToday': 'De notaris heeft voor vandaag zijn grens bereikt. Probeer het morgen opnieuw.',
   'reason.NoCertificate': 'Dit bestand bevat geen certificaat in PEM-formaat.',
-  'reason.NOT_ANCHORED_YET': 'Nog geen getuige heeft dit gezien. Probeer het morgen opnieuw.',
+  'reason.NOT_ANCHORED_YET': 'Nog geen getuige heeft dit gezien. Probeer het later opnieuw.',
   'reason.OTHER_ANCHOR': 'Dit grootboek heeft de getuige van uw bewijs niet. Bewaar het bewijs.',
   'reason.ANCHOR_UNAVAILABLE': 'Deze site kan geen getuige aan dit bewijs toevoegen.',
 };

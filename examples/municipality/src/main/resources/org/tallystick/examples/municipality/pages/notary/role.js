@@ -3,11 +3,10 @@
 /** @import { Screen } from '../kit/router.js' */
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { BuiltInTrust } from './trust.js' */
-import { anchorNote } from '../../js/page/anchors.js';
 import { Key, addAnchor, toHex } from '../../tallystick.js';
 import { buttons, card, connectWith, disclosure, el, read, session } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
-import { drawCheck } from './check.js';
+import { drawCheck, witnessNote } from './check.js';
 import { saveProof } from './files.js';
 import { drawNextVersion, drawRecord, proveNow } from './record.js';
 import { t } from './texts.js';
@@ -43,7 +42,7 @@ function services(proof, name, builtIn) {
     const { file } = await addAnchor(session.client, proof.ledgerProof);
     const proven = await verifyNotarized({ ...proof, ledgerProof: file }, genesis, trustOf(genesis, builtIn));
     saveProof(proven.proof, name);
-    return [proven.ledger.anchor && anchorNote(proven.ledger.anchor, false), el('p', t('services.saved'))];
+    return [proven.ledger.anchor && witnessNote(proven.ledger.anchor), el('p', t('services.saved'))];
   };
   const again = async () => {
     saveProof((await proveNow(proof)).proof, name);
