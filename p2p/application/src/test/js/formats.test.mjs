@@ -6,7 +6,9 @@ import {
   formatDay,
   formatDecimal,
   formatIsoDay,
+  formatLongMoment,
   formatMoney,
+  formatSecond,
   formatsIn,
   parseCents,
   startOfDay,
@@ -42,6 +44,8 @@ test("a time has the organisation's day, and a date stays its day in every zone"
   settings.timeZone = 'America/Kralendijk';
   assert.equal(formatIsoDay('2027-01-01T00:30:00Z'), '2026-12-31');
   assert.equal(formatDay('2027-01-01'), '1 January 2027');
+  assert.match(formatSecond('2027-01-01T00:30:05Z'), /^31 Dec 2026.*20:30:05$/);
+  assert.match(formatLongMoment('2027-01-01T00:30:05Z'), /^31 December 2026.*20:30$/);
 });
 
 test('an address keeps its parameters, whatever they hold', () => {

@@ -103,7 +103,7 @@ final class AnchorCommands {
     static AnchorEvidence found(Lookup lookup) {
         if (lookup instanceof Lookup.NotYet early) {
             throw Exit.NOT_READY.because(early.message()
- + "; try again after the next anchor. At a node that anchors, tallystick anchors --now makes one");
+                    + "; try again after the next anchor. At a node that anchors, tallystick anchors --now makes one");
         } else if (lookup instanceof Lookup.Unavailable unavailable) {
             throw Exit.REJECTED.because(unavailable.message());
         }
