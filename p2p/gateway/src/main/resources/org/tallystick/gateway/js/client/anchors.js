@@ -31,7 +31,6 @@ import { instantText } from './values.js';
 
 /** @typedef {ReturnType<typeof readEvidence>} Evidence */
 
-const MARK = tag('fixed');
 const VERSION = 1;
 const MAX_RECEIPTS = 8;
 const MAX_RENEWALS = 200;
@@ -47,8 +46,9 @@ const CHECKPOINT = /^tallystick\/([0-9a-f]{64})\n([1-9]\d{0,14})\n([A-Za-z0-9+/]
  * @throws {LedgerError} MALFORMED
  */
 export function splitAnchor(file) {
-  const trailerAt = file.length - U32 - MARK.length;
-  if (trailerAt < 0 || !isSameBytes(file.subarray(-MARK.length), MARK)) {
+  const mark = tag('fixed'); // not a constant of the module, which must load where there is no TextEncoder
+  const trailerAt = file.length - U32 - mark.length;
+  if (trailerAt < 0 || !isSameBytes(file.subarray(-mark.length), mark)) {
     return { proof: file, anchor: null };
   }
   const start = trailerAt - new ByteReader(file.subarray(trailerAt)).uint(U32, trailerAt);
