@@ -171,7 +171,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
 
     /** The bytes that follow a proof in an {@link AnchoredProof}. */
     public Bytes toBytes() {
-        return EvidenceCodec.encode(this);
+        return AnchorEvidenceCodec.encode(this);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -31,7 +31,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
      * @throws MalformedException when the file ends as an anchor does, and that cannot be read
      */
     public static AnchoredProof read(Bytes file) throws MalformedException {
-        return EvidenceCodec.split(file);
+        return AnchorEvidenceCodec.split(file);
     }
 
     /**

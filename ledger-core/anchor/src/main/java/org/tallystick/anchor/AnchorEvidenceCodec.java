@@ -13,12 +13,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** The encoding of an anchor. Its length and its mark stand last, so that it is found behind any proof. */
-final class EvidenceCodec {
+final class AnchorEvidenceCodec {
     private static final Bytes MARK = Bytes.utf8("tallystick/fixed");
     private static final int VERSION = 1;
     private static final int TRAILER_BYTES = Integer.BYTES + MARK.size();
 
-    private EvidenceCodec() {}
+    private AnchorEvidenceCodec() {}
 
     static Bytes encode(AnchorEvidence evidence) {
         CanonicalWriter out = new CanonicalWriter(4 << 10);
@@ -57,7 +57,7 @@ final class EvidenceCodec {
         }
         int length = CanonicalReader.of(file.slice(trailerAt, Integer.BYTES)).u32("length of the anchor", trailerAt);
         int start = trailerAt - length;
-        AnchorEvidence evidence = CanonicalReader.whole(file.slice(start, length), "anchor", EvidenceCodec::read);
+        AnchorEvidence evidence = CanonicalReader.whole(file.slice(start, length), "anchor", AnchorEvidenceCodec::read);
         return new AnchoredProof(file.slice(0, start), Optional.of(evidence));
     }
 
@@ -66,8 +66,8 @@ final class EvidenceCodec {
         return new AnchorEvidence(
                 in.bytes16("checkpoint", Anchors.MAX_NOTE),
                 readPath(in),
-                in.list(in.u8("number of receipts"), EvidenceCodec::readReceipt),
-                in.list(in.u8("number of renewals"), EvidenceCodec::readRenewal));
+                in.list(in.u8("number of receipts"), AnchorEvidenceCodec::readReceipt),
+                in.list(in.u8("number of renewals"), AnchorEvidenceCodec::readRenewal));
     }
 
     private static Renewal readRenewal(CanonicalReader in) throws MalformedException {
@@ -75,7 +75,7 @@ final class EvidenceCodec {
                 readReceipt(in),
                 in.u64("size of the renewed tree"),
                 in.hash("root of the renewed tree"),
-                in.list(in.u8("number of covered receipts"), EvidenceCodec::readCovered));
+                in.list(in.u8("number of covered receipts"), AnchorEvidenceCodec::readCovered));
     }
 
     private static Covered readCovered(CanonicalReader in) throws MalformedException {
