@@ -43,6 +43,7 @@
     <module>ledger-core/signers</module>
     <module>ledger-core/certificates</module>
     <module>ledger-core/anchor</module>
+    <module>ledger-core/ballot</module>
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
     <module>ledger-core/node</module>
@@ -218,6 +219,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-anchor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-ballot</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -70,6 +70,7 @@
                 <collect from="ledger-core/contracts" as="contracts" />
                 <collect from="ledger-core/signers" as="signers" />
                 <collect from="ledger-core/anchor" as="anchor" />
+                <collect from="ledger-core/ballot" as="ballot" />
                 <collect from="ledger-core/certificates" as="certificates" />
                 <collect from="ledger-core/node" as="node" />
                 <collect from="ledger-core/spring-boot-starter" as="spring-boot-starter" />

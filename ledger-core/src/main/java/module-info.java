@@ -49,6 +49,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.codec to
             org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.gateway,
             org.tallystick.node,
@@ -63,6 +64,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.gateway,
             org.tallystick.node,
@@ -77,6 +79,7 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
             org.tallystick.anchor,
+            org.tallystick.ballot,
             org.tallystick.storage;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;
@@ -85,6 +88,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.runtime to
             org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.ballot,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,

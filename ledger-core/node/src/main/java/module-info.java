@@ -3,6 +3,7 @@
 module org.tallystick.node {
     requires transitive org.tallystick.core;
     requires transitive org.tallystick.anchor;
+    requires transitive org.tallystick.ballot;
     requires transitive org.tallystick.consensus;
     requires transitive org.tallystick.gateway;
     requires transitive org.tallystick.p2p;

@@ -52,6 +52,7 @@ class DocumentsTest {
             "ledger-core/testkit",
             "ledger-core/contracts",
             "ledger-core/signers",
+            "ledger-core/ballot",
             "ledger-core/certificates",
             "ledger-core/anchor",
             "ledger-core/spring-boot-starter",

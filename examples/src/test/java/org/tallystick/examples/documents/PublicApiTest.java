@@ -20,6 +20,7 @@ class PublicApiTest {
     private static final int MAX_PROMISED_TYPES = 225;
     private static final int MAX_KIT_TYPES = 45;
     private static final int MAX_EVIDENCE_TYPES = 24;
+    private static final int MAX_POLL_TYPES = 16;
     private static final int MAX_LEDGER_METHODS = 26;
 
     private static final Path ROOT =
@@ -30,6 +31,9 @@ class PublicApiTest {
             .toList();
     /** The packages for certificates, the notary and anchors, wherever they stand. */
     private static final List<String> EVIDENCE = List.of("anchor", "anchors", "certificate", "certificates", "notary");
+
+    /** The packages for secret ballots and their group operations, wherever they stand. */
+    private static final List<String> POLLS = List.of("ballot", "group", "poll");
 
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
     private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");
@@ -70,15 +74,17 @@ class PublicApiTest {
 
     @Test
     void certificatesNotaryAndAnchorsPromiseFewTypes() throws IOException {
-        List<String> promised = new ArrayList<>();
-        for (Path library : libraries()) {
-            promised.addAll(promisedTypesOf(library, PublicApiTest::isEvidence));
-        }
-
-        assertThat(promised)
+        assertThat(promisedTypesIn(EVIDENCE))
                 .as(
                         "public top-level types of certificates, notary and anchors; nest records, or use an internal package")
                 .hasSizeLessThanOrEqualTo(MAX_EVIDENCE_TYPES);
+    }
+
+    @Test
+    void secretBallotsPromiseFewTypes() throws IOException {
+        assertThat(promisedTypesIn(POLLS))
+                .as("public top-level types of secret ballots; nest records, or use an internal package")
+                .hasSizeLessThanOrEqualTo(MAX_POLL_TYPES);
     }
 
     @Test
@@ -108,7 +114,15 @@ class PublicApiTest {
     }
 
     private static List<String> promisedTypesOf(Path module) throws IOException {
-        return promisedTypesOf(module, source -> !isEvidence(source));
+        return promisedTypesOf(module, source -> !isIn(EVIDENCE, source) && !isIn(POLLS, source));
+    }
+
+    private static List<String> promisedTypesIn(List<String> packages) throws IOException {
+        List<String> promised = new ArrayList<>();
+        for (Path library : libraries()) {
+            promised.addAll(promisedTypesOf(library, source -> isIn(packages, source)));
+        }
+        return promised;
     }
 
     /** Reads the sources, since other modules may be writing to their build directories meanwhile. */
@@ -127,9 +141,9 @@ class PublicApiTest {
         return names;
     }
 
-    private static boolean isEvidence(Path source) {
+    private static boolean isIn(List<String> packages, Path source) {
         for (Path folder : source) {
-            if (EVIDENCE.contains(folder.toString())) {
+            if (packages.contains(folder.toString())) {
                 return true;
             }
         }

@@ -156,7 +156,7 @@ class ModulePathIT {
                 .filter(module -> module.name().contains("tallystick"))
                 .toList();
 
-        assertThat(modules).hasSize(11).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules).hasSize(12).noneMatch(ModuleDescriptor::isAutomatic);
         assertThat(modules.stream().flatMap(module -> module.exports().stream()))
                 .filteredOn(export -> export.source().contains(".internal"))
                 .isNotEmpty()

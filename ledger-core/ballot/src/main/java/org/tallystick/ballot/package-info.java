@@ -1,0 +1,2 @@
+/** Secret ballots by the Belenios protocol: trustee, registrar, relay, export and verifier. */
+package org.tallystick.ballot;

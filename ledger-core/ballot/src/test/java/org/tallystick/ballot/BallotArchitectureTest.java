@@ -1,0 +1,5 @@
+package org.tallystick.ballot;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class BallotArchitectureTest extends ArchitectureContract {}
