@@ -1,7 +1,8 @@
-# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program, anvil_program and acceptance_tools.
+# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program, anvil_program,
+# belenios_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
-export PATH="$PATH:$root/target/tools/usr/bin"
+export PATH="$root/target/tools/usr/bin:$PATH"
 
 # Installs the missing ones of some programs, all with one call of apt-get: tools COMMAND:DEBIAN_PACKAGE...
 # A library is named by its directory, in place of a command.
@@ -80,6 +81,32 @@ anvil_program() {
         tar -xzf "$archive" -C usr/bin --strip-components=2 package/bin/anvil && rm "$archive")
 }
 
+# Puts belenios-tool, the reference program for polls, on the path. That of Debian 12 lacks Ed25519, so Debian 13's is unpacked
+# with all its libraries, through an apt state of its own, and started by its own loader. The system stays as it is.
+belenios_program() {
+    case $(belenios-tool --version 2>/dev/null) in 3.*) return 0 ;; esac
+    release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release 2>/dev/null || true)
+    mirror=$(apt-get update --print-uris 2>/dev/null | sed -n "s|^'\(.*/debian\)/dists/$release/InRelease'.*|\1|p" | head -n 1)
+    if [ -z "$mirror" ]; then
+        echo "Install belenios-tool 3, and put it on the path." >&2
+        exit 3
+    fi
+    echo "Unpacking belenios-tool from Debian 13" >&2
+    state=$root/target/tools/belenios
+    mkdir -p "$state/lists/partial" "$state/archives/partial" "$state/files" "$root/target/tools/usr/bin"
+    : >"$state/status"
+    echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >"$state/sources.list"
+    set -- -qq -o "Dir::Etc::SourceList=$state/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State=$state" \
+        -o "Dir::State::status=$state/status" -o "Dir::Cache=$state" -o "APT::Sandbox::User=$(id -un)" -o Debug::NoLocking=1
+    apt-get "$@" update
+    apt-get "$@" install -y --download-only --no-install-recommends belenios-tool >/dev/null
+    for package in "$state"/archives/*.deb; do dpkg -x "$package" "$state/files"; done
+    loader=$(find "$state/files/usr/lib" -name 'ld-linux*.so.*' -type f | head -n 1)
+    printf '#!/bin/sh\nexec "%s" --library-path "%s" "%s" "$@"\n' \
+        "$loader" "${loader%/*}" "$state/files/usr/bin/belenios-tool" >"$root/target/tools/usr/bin/belenios-tool"
+    chmod +x "$root/target/tools/usr/bin/belenios-tool"
+}
+
 # Installs all that the acceptance tier starts.
 acceptance_tools() {
     tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
@@ -91,4 +118,5 @@ acceptance_tools() {
     java_25
     vault_program
     anvil_program
+    belenios_program
 }
