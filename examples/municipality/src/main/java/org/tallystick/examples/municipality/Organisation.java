@@ -16,7 +16,7 @@ import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
 import org.tallystick.model.AccountId;
 
 /**
- * What the parts for agreements, care and papers share: the organisation that runs this node. It holds no state. Safe for use by several
+ * What the parts for agreements, care, papers and polls share: the organisation that runs this node. It holds no state. Safe for use by several
  * threads; methods may block.
  */
 public final class Organisation {

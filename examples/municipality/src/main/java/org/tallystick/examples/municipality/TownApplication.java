@@ -40,12 +40,15 @@ import org.tallystick.examples.municipality.paper.PaperPart;
 import org.tallystick.examples.municipality.paper.Pins;
 import org.tallystick.examples.municipality.parties.PartiesPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
+import org.tallystick.examples.municipality.polls.PollsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
+import org.tallystick.examples.municipality.results.ResultsPart;
 import org.tallystick.examples.municipality.schemes.SchemesPart;
 import org.tallystick.examples.municipality.shops.ShopsPart;
 import org.tallystick.examples.municipality.statements.WorkPart;
 import org.tallystick.examples.municipality.suppliers.SuppliersPart;
 import org.tallystick.examples.municipality.till.TillPart;
+import org.tallystick.examples.municipality.vote.VotePart;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
@@ -87,6 +90,10 @@ public final class TownApplication extends Application {
     /** The same for papers. */
     private static final List<BiConsumer<Organisation, Definition>> PAPER_PARTS =
             List.of(CertificatesPart::install, CheckPart::install, NotaryPart::install);
+
+    /** The same for polls. */
+    private static final List<BiConsumer<Organisation, Definition>> POLL_PARTS =
+            List.of(PollsPart::install, VotePart::install, ResultsPart::install);
 
     /** Asks what every page shows of the town. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
@@ -198,7 +205,7 @@ public final class TownApplication extends Application {
         PARTS.forEach(part -> part.accept(town, application));
     }
 
-    /** The same for agreements, care and papers, as far as they are among some subjects. */
+    /** The same for agreements, care, papers and polls, as far as they are among some subjects. */
     static void installParts(Organisation organisation, Set<TownSubject> subjects, Definition application) {
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             application.oversight(Organisation.BUDGET_HOLDER, Organisation.MANAGER);
@@ -213,6 +220,11 @@ public final class TownApplication extends Application {
             application.oversight(Town.OFFICER);
             application.department(
                     List.of(Town.OFFICER), () -> PAPER_PARTS.forEach(part -> part.accept(organisation, application)));
+        }
+        if (subjects.contains(TownSubject.POLLS)) {
+            application.oversight(Town.OFFICER);
+            application.department(
+                    List.of(Town.OFFICER), () -> POLL_PARTS.forEach(part -> part.accept(organisation, application)));
         }
     }
 

@@ -12,6 +12,7 @@ import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
+import org.tallystick.examples.municipality.polls.PollsPart;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
@@ -52,7 +53,10 @@ final class TownMandate {
         if (subjects.contains(TownSubject.PAPERS)) {
             CertificatesPart.addMandate(mandate);
         }
-        // Benefits and papers share the office of the officers.
+        if (subjects.contains(TownSubject.POLLS)) {
+            PollsPart.addMandate(mandate);
+        }
+        // Benefits, papers and polls share the office of the officers.
         return mandate.calls().stream().distinct().toList();
     }
 
@@ -64,7 +68,7 @@ final class TownMandate {
     private static List<String> staffRolesOf(Set<TownSubject> subjects) {
         return subjects.stream()
                 .flatMap(subject -> switch (subject) {
-                    case BENEFITS, PAPERS -> Stream.of(Town.OFFICER);
+                    case BENEFITS, PAPERS, POLLS -> Stream.of(Town.OFFICER);
                     case AGREEMENTS -> Organisation.STAFF_ROLES.stream();
                     case CARE -> CarePart.STAFF_ROLES.stream();
                 })

@@ -18,10 +18,12 @@ public enum TownSubject {
     /** The care log. It needs {@link #AGREEMENTS}, under which care is billed. */
     CARE,
     /** Certificates, the notary, and the advice on whether a ledger helps. */
-    PAPERS;
+    PAPERS,
+    /** Local polls with a secret ballot. */
+    POLLS;
 
     static final Option OPTION = new Option(
-            "subjects", "benefits", "Any of benefits, agreements, care and papers, with commas between them");
+            "subjects", "benefits", "Any of benefits, agreements, care, papers and polls, with commas between them");
 
     /** The subjects that a node's settings name; an error says what is wrong with them. */
     static Set<TownSubject> read(Values values) {
@@ -39,7 +41,7 @@ public enum TownSubject {
                     .filter(subject -> subject.word().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "expected benefits, agreements, care or papers, not \"" + word + "\"")));
+                            "expected benefits, agreements, care, papers or polls, not \"" + word + "\"")));
         }
         if (subjects.contains(CARE) && !subjects.contains(AGREEMENTS)) {
             throw new IllegalArgumentException("care is billed under an agreement, so add agreements");

@@ -4,6 +4,7 @@ import static org.tallystick.examples.municipality.TownSubject.AGREEMENTS;
 import static org.tallystick.examples.municipality.TownSubject.BENEFITS;
 import static org.tallystick.examples.municipality.TownSubject.CARE;
 import static org.tallystick.examples.municipality.TownSubject.PAPERS;
+import static org.tallystick.examples.municipality.TownSubject.POLLS;
 
 import java.util.List;
 import java.util.Set;
@@ -25,8 +26,9 @@ public record Cast(List<CastMember> members) {
     static final int VALIDATORS = 4;
 
     private static final CastMember TOWN = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR);
-    private static final CastMember TOWN_WITH_BENEFITS =
-            TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS).withPapers(List.of());
+    private static final CastMember TOWN_WITH_BENEFITS = TOWN.with(BENEFITS, Town.OFFICER, MadeUpTown.OFFICERS)
+            .withPapers(List.of())
+            .withPolls(List.of());
     private static final CastMember AUDITOR = CastMember.plain(MadeUpTown.AUDITOR, "Kerfstede", MadeUpTown.NEIGHBOUR)
             .with(BENEFITS, Town.AUDITOR, List.of(MadeUpTown.AUDITOR_NAME));
     private static final CastMember NEIGHBOUR = CastMember.plain(MadeUpTown.NEIGHBOUR, "Lindewaard", MadeUpTown.TOWN);
@@ -44,7 +46,7 @@ public record Cast(List<CastMember> members) {
             .withAgreements("Eva Scholten", "Erik Timmer", "Maud Peeters", "Thijs Kramer")
             .payingForCare();
 
-    /** The town with its benefits and papers, and its auditor. The other two run plain nodes. */
+    /** The town with its benefits, papers and polls, and its auditor. The other two run plain nodes. */
     public static final Cast BENEFITS_ONLY = new Cast(List.of(TOWN_WITH_BENEFITS, NEIGHBOUR, FOUNDATION, AUDITOR));
 
     /** Two municipalities, a care organisation and an insurer, without benefits. */
@@ -94,6 +96,11 @@ public record Cast(List<CastMember> members) {
         /** The same with papers, and with the names of officers that it does not have yet. */
         public CastMember withPapers(List<String> officers) {
             return with(PAPERS, Town.OFFICER, officers);
+        }
+
+        /** The same with polls, and with the names of officers that it does not have yet. */
+        public CastMember withPolls(List<String> officers) {
+            return with(POLLS, Town.OFFICER, officers);
         }
 
         /** The same as one who pays for care, which takes no further staff. */

@@ -49,7 +49,7 @@ export const town = {
   objections: '',
   regulation: '',
   publicUrl: '',
-  /** @type {('BENEFITS' | 'AGREEMENTS' | 'CARE' | 'PAPERS')[]} */
+  /** @type {('BENEFITS' | 'AGREEMENTS' | 'CARE' | 'PAPERS' | 'POLLS')[]} */
   subjects: ['BENEFITS'],
   organisation: '',
   isOperator: true,

@@ -16,8 +16,8 @@ const PAGES = {
   midwife: 'midwife',
 };
 
-/** Officers have two desks. */
-const OFFICERS_PAGES = ['office', 'desk'];
+/** Officers have three desks. */
+const OFFICERS_PAGES = ['office', 'desk', 'polls'];
 
 const WIDE_SCREEN = '(min-width: 40rem)';
 

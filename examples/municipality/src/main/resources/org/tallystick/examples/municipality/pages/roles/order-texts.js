@@ -22,3 +22,4 @@ import '../care/texts.js';
 import '../certificates/texts.js';
 import '../certificates/sentences.js';
 import '../schemes/sentences.js';
+import '../polls/texts.js';

@@ -30,7 +30,19 @@ function papersEntries() {
   return card(t('welcome.papers'), buttons, links);
 }
 
-const ENTRIES = { BENEFITS: benefitsEntries, AGREEMENTS: agreementsEntries, CARE: careEntries, PAPERS: papersEntries };
+function pollsEntries() {
+  const vote = linkButton('vote', t('welcome.vote'), { primary: true });
+  const buttons = row(vote, linkButton('results', t('welcome.results')));
+  return card(t('welcome.polls'), buttons, el('p', link('polls', t('welcome.pollsOffice'))));
+}
+
+const ENTRIES = {
+  BENEFITS: benefitsEntries,
+  AGREEMENTS: agreementsEntries,
+  CARE: careEntries,
+  PAPERS: papersEntries,
+  POLLS: pollsEntries,
+};
 
 function drawWelcome() {
   if (!town.isOperator) {

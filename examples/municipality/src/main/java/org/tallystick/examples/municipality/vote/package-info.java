@@ -1,0 +1,2 @@
+/** The page on which a resident votes. */
+package org.tallystick.examples.municipality.vote;

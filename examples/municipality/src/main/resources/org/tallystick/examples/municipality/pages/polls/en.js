@@ -1,0 +1,3 @@
+export default {
+  'polls.title': 'Polls',
+};

@@ -1,0 +1,3 @@
+export default {
+  'results.title': 'Uitslagen',
+};

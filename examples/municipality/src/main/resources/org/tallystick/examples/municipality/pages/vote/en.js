@@ -1,0 +1,3 @@
+export default {
+  'vote.title': 'Vote',
+};
