@@ -1,0 +1,136 @@
+package org.tallystick.ballot.internal.secret;
+
+import java.math.BigInteger;
+import org.bouncycastle.math.raw.Nat;
+import org.bouncycastle.math.raw.Nat256;
+import org.bouncycastle.util.Pack;
+
+/**
+ * A secret number modulo the order of the group. No branch and no address depends on its value. Immutable.
+ *
+ * <p>Bouncy Castle's own arithmetic for this order is not public, and its Montgomery product branches. So everything here is made of
+ * one operation, the modular sum, on Bouncy Castle's words.
+ */
+public final class SecretScalar {
+    /** The order is below 2 to this power. */
+    static final int BITS = 253;
+
+    /** The order is below 10 to this power. */
+    static final int DIGITS = 76;
+
+    static final SecretScalar ZERO = of(0);
+
+    private static final int WORDS = 8;
+    private static final int[] ORDER =
+            Nat256.fromBigInteger(BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493")));
+
+    /** The lowest first; below the order. */
+    private final int[] words;
+
+    private SecretScalar(int[] words) {
+        this.words = words;
+    }
+
+    /** A number that is not negative. */
+    static SecretScalar of(int small) {
+        int[] words = Nat256.create();
+        words[0] = small;
+        return new SecretScalar(words);
+    }
+
+    /** The remainder of a big-endian number of any length. */
+    public static SecretScalar reduce(byte[] number) {
+        int[] sum = Nat256.create();
+        int[] bit = Nat256.create();
+        for (byte part : number) {
+            for (int place = Byte.SIZE - 1; place >= 0; place--) {
+                bit[0] = (part >>> place) & 1;
+                addTo(sum, sum);
+                addTo(sum, bit);
+            }
+        }
+        return new SecretScalar(sum);
+    }
+
+    /** The remainder of a decimal number. Other characters than digits give some other number, so check the result. */
+    static SecretScalar parse(String digits) {
+        SecretScalar sum = ZERO;
+        for (int i = 0; i < digits.length(); i++) {
+            SecretScalar twice = sum.plus(sum);
+            SecretScalar fivefold = twice.plus(twice).plus(sum);
+            sum = fivefold.plus(fivefold).plus(of(digits.charAt(i) & 0xf));
+        }
+        return sum;
+    }
+
+    SecretScalar plus(SecretScalar other) {
+        int[] sum = words.clone();
+        addTo(sum, other.words);
+        return new SecretScalar(sum);
+    }
+
+    SecretScalar minus(SecretScalar other) {
+        int[] difference = Nat256.create();
+        int borrow = Nat256.sub(words, other.words, difference);
+        Nat.caddTo(WORDS, borrow & 1, ORDER, difference);
+        return new SecretScalar(difference);
+    }
+
+    SecretScalar times(SecretScalar other) {
+        int[] product = Nat256.create();
+        for (int place = BITS - 1; place >= 0; place--) {
+            addTo(product, product);
+            Nat.caddTo(WORDS, other.bit(place), words, product);
+            bringBelowOrder(product);
+        }
+        return new SecretScalar(product);
+    }
+
+    /** 0 or 1. */
+    int bit(int place) {
+        return (words[place / Integer.SIZE] >>> (place % Integer.SIZE)) & 1;
+    }
+
+    /** 32 bytes, big-endian. */
+    byte[] toBytes() {
+        byte[] bytes = new byte[WORDS * Integer.BYTES];
+        for (int i = 0; i < WORDS; i++) {
+            Pack.intToBigEndian(words[WORDS - 1 - i], bytes, i * Integer.BYTES);
+        }
+        return bytes;
+    }
+
+    /** Always {@link #DIGITS} digits, so that the length of an encrypted share does not tell its size. */
+    String toDecimal() {
+        int[] digits = new int[DIGITS];
+        for (int place = BITS - 1; place >= 0; place--) {
+            int carry = bit(place);
+            for (int i = DIGITS - 1; i >= 0; i--) {
+                int doubled = 2 * digits[i] + carry;
+                carry = (9 - doubled) >>> 31;
+                digits[i] = doubled - 10 * carry;
+            }
+        }
+        char[] text = new char[DIGITS];
+        for (int i = 0; i < DIGITS; i++) {
+            text[i] = (char) ('0' + digits[i]);
+        }
+        return new String(text);
+    }
+
+    private static void addTo(int[] sum, int[] other) {
+        Nat256.addTo(other, sum);
+        bringBelowOrder(sum);
+    }
+
+    /** For a number below twice the order. */
+    private static void bringBelowOrder(int[] number) {
+        int borrow = Nat256.subFrom(ORDER, number);
+        Nat.caddTo(WORDS, borrow & 1, ORDER, number);
+    }
+
+    @Override
+    public String toString() {
+        return "a secret scalar";
+    }
+}
