@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
 import org.tallystick.anchor.internal.MlDsaCosignature;
 import org.tallystick.anchor.internal.service.AnchorLedger;
 import org.tallystick.anchor.internal.service.AnchorSchedule;
-import org.tallystick.anchor.internal.service.AnchorTask;
-import org.tallystick.anchor.internal.service.AnchorThreads;
 import org.tallystick.anchor.internal.service.CheckpointSigner;
 import org.tallystick.anchor.internal.service.NodeAnchorLedger;
 import org.tallystick.anchor.internal.service.WitnessFigures;
@@ -25,6 +23,8 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.runtime.ServiceThreads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -53,7 +53,7 @@ public final class AnchorService implements LedgerService {
     private boolean closed; // guarded by this
 
     private record Started(
-            AnchorLedger ledger, List<AnchorTask> tasks, List<WitnessTask> ofWitnesses, AnchorThreads threads) {}
+            AnchorLedger ledger, List<ServiceTask> tasks, List<WitnessTask> ofWitnesses, ServiceThreads threads) {}
 
     private AnchorService(Builder builder) {
         key = builder.key;
@@ -102,7 +102,7 @@ public final class AnchorService implements LedgerService {
      */
     public void anchorNow() {
         Started running = started.orElseThrow(() -> new IllegalStateException("the anchor service does not run"));
-        running.tasks().forEach(AnchorTask::hurry);
+        running.tasks().forEach(ServiceTask::hurry);
         running.threads().wake();
     }
 
@@ -115,9 +115,9 @@ public final class AnchorService implements LedgerService {
         List<WitnessTask> ofWitnesses = witnesses.stream()
                 .map(witness -> new WitnessTask(ledger, witness, directory, renewalMargin))
                 .toList();
-        List<AnchorTask> tasks = new ArrayList<>(List.of(new AnchorSchedule(ledger, signer, interval)));
+        List<ServiceTask> tasks = new ArrayList<>(List.of(new AnchorSchedule(ledger, signer, interval)));
         tasks.addAll(ofWitnesses);
-        AnchorThreads threads = new AnchorThreads(tasks, poll);
+        ServiceThreads threads = new ServiceThreads("anchor", tasks, poll);
         started = Optional.of(new Started(ledger, tasks, ofWitnesses, threads));
         threads.start();
     }

@@ -7,6 +7,8 @@ import org.tallystick.anchor.HistoryHead;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
+import org.tallystick.internal.runtime.ClockPause;
+import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Amount;
 
 /**
@@ -14,16 +16,18 @@ import org.tallystick.model.Amount;
  *
  * <p>The next anchor waits until a witness has fixed the last. So every anchor gets a receipt, and an outage leaves no backlog.
  */
-public final class AnchorSchedule extends AnchorTask {
+public final class AnchorSchedule extends ServiceTask {
     private static final int MAX_BLOCKS_A_STEP = 1_000;
 
+    private final AnchorLedger ledger;
     private final CheckpointSigner signer;
     private final Duration interval;
     private final AtomicLong wantedHeight = new AtomicLong(-1);
     private long quietBelow; // the blocks from the last anchor up to here have nothing to anchor
 
     public AnchorSchedule(AnchorLedger ledger, CheckpointSigner signer, Duration interval) {
-        super(ledger);
+        super(ledger::now);
+        this.ledger = ledger;
         this.signer = signer;
         this.interval = interval;
     }
@@ -36,7 +40,7 @@ public final class AnchorSchedule extends AnchorTask {
     }
 
     @Override
-    boolean step() throws InterruptedException {
+    protected boolean step() throws InterruptedException {
         if (!ledger.isRunning()) {
             return false;
         }
@@ -53,7 +57,7 @@ public final class AnchorSchedule extends AnchorTask {
     }
 
     @Override
-    String describe(String problem) {
+    protected String describe(String problem) {
         return "This node makes no anchor: " + problem
                 + " (tried again by itself). The contract anchors must be in force,"
                 + " and the account " + ledger.account() + " needs the role " + Anchors.ANCHORER

@@ -1,11 +1,8 @@
 package org.tallystick.anchor.internal.service;
 
-import java.time.Duration;
+import static org.tallystick.internal.runtime.ServiceAnswers.await;
+
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
@@ -14,13 +11,9 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerException;
 
 /** A node, through the API that any application has. */
 public final class NodeAnchorLedger implements AnchorLedger {
-    /** Longer than a call is valid. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-
     private final ContractId anchors = new Anchors().id();
     private final Ledger ledger;
     private final AccountClient client;
@@ -78,15 +71,5 @@ public final class NodeAnchorLedger implements AnchorLedger {
     @Override
     public void call(Call<?> call) throws InterruptedException {
         await(client.call(call)).resultOrThrow();
-    }
-
-    private static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
-        try {
-            return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new LedgerException(e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new LedgerException("the node has not answered in " + PATIENCE.toSeconds() + " s", e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.internal.runtime.ClockPause;
 import org.tallystick.model.Hash;
 
 /**

@@ -12,19 +12,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.Witness;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.internal.runtime.ClockPause;
+import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 
 /**
  * Has one witness fix the account's last anchor, and renew stamps, one digest at a time. Each attempt goes from the ledger to the
  * disk, to the witness, to the disk, and back to the ledger; it is dropped only when the ledger has it or cannot take it.
  */
-public final class WitnessTask extends AnchorTask {
+public final class WitnessTask extends ServiceTask {
     /** How far the time of a stamp may lie before its subject, or in the future. */
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
     /** When a witness counts as slow. Ethereum needs about 15 minutes for finality. */
     static final Duration PATIENCE = Duration.ofMinutes(30);
 
+    private final AnchorLedger ledger;
     private final Witness witness;
     private final String name;
     private final String kind;
@@ -38,7 +41,8 @@ public final class WitnessTask extends AnchorTask {
     private volatile boolean wasRenewalFutile;
 
     public WitnessTask(AnchorLedger ledger, Witness witness, Path directory, Duration renewalMargin) {
-        super(ledger);
+        super(ledger::now);
+        this.ledger = ledger;
         this.witness = witness;
         this.name = witness.name();
         this.kind = witness.kind();
@@ -47,7 +51,7 @@ public final class WitnessTask extends AnchorTask {
     }
 
     @Override
-    boolean step() throws IOException, InterruptedException {
+    protected boolean step() throws IOException, InterruptedException {
         if (!ledger.hasContract()) {
             return false; // no fault of the witness; the schedule warns
         }
@@ -178,7 +182,7 @@ public final class WitnessTask extends AnchorTask {
     }
 
     @Override
-    String describe(String problem) {
+    protected String describe(String problem) {
         return "Anchoring with the witness " + name + " fails: " + problem
                 + ". The anchor is kept and tried again; if this lasts, check that witness or add another.";
     }

@@ -13,6 +13,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -44,10 +45,10 @@ final class AnchorBench implements AnchorLedger {
     }
 
     /** Takes steps until none is left at the present time. */
-    static void settle(AnchorTask... tasks) throws InterruptedException {
+    static void settle(ServiceTask... tasks) throws InterruptedException {
         for (int round = 0; round < 100; round++) {
             boolean hasMoved = false;
-            for (AnchorTask task : tasks) {
+            for (ServiceTask task : tasks) {
                 hasMoved |= task.attempt();
             }
             if (!hasMoved) {

@@ -26,6 +26,7 @@ import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.api.Metrics;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -127,7 +128,7 @@ class WitnessTaskTest {
         script = (digest, state) -> new Progress.Pending(SIGNED, Duration.ZERO);
 
         settle(task);
-        ledger.bench.advance(AnchorTask.MAX_RETRY);
+        ledger.bench.advance(ServiceTask.MAX_RETRY);
         settle(task);
 
         assertThat(statesGiven).containsExactly(Bytes.EMPTY, Bytes.EMPTY);

@@ -21,8 +21,8 @@ public final class SecretScalar {
     static final SecretScalar ZERO = of(0);
 
     private static final int WORDS = 8;
-    private static final int[] ORDER =
-            Nat256.fromBigInteger(BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493")));
+    private static final int[] ORDER = Nat256.fromBigInteger(
+            BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493")));
 
     /** The lowest first; below the order. */
     private final int[] words;

@@ -36,13 +36,15 @@ class SecretPointTest {
         SecretScalar other = secret(BigInteger.valueOf(3).pow(150));
         for (BigInteger number : samples()) {
             SecretScalar scalar = secret(number);
-            SecretPoint point = SecretPoint.decode(SecretPoint.generatorTimes(scalar).encode());
+            SecretPoint point =
+                    SecretPoint.decode(SecretPoint.generatorTimes(scalar).encode());
 
             assertThat(point.times(other).toHex())
                     .isEqualTo(SecretPoint.generatorTimes(scalar.times(other)).toHex());
             assertThat(point.plus(point).toHex())
                     .isEqualTo(SecretPoint.generatorTimes(scalar.plus(scalar)).toHex());
-            assertThat(point.plus(SecretPoint.generatorTimes(SecretScalar.ZERO.minus(scalar))).toHex())
+            assertThat(point.plus(SecretPoint.generatorTimes(SecretScalar.ZERO.minus(scalar)))
+                            .toHex())
                     .isEqualTo("00".repeat(31) + "01");
         }
     }

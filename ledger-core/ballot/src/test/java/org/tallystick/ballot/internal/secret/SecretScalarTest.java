@@ -9,7 +9,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SecretScalarTest {
-    static final BigInteger ORDER = BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
+    static final BigInteger ORDER =
+            BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
 
     /** Numbers at the edges of the order and of the words, and random ones of up to 512 bits. */
     static List<BigInteger> samples() {
@@ -39,8 +40,10 @@ class SecretScalarTest {
             assertThat(plain(secret(a))).isEqualTo(a.mod(ORDER));
             for (BigInteger b : samples()) {
                 assertThat(plain(secret(a).plus(secret(b)))).isEqualTo(a.add(b).mod(ORDER));
-                assertThat(plain(secret(a).minus(secret(b)))).isEqualTo(a.subtract(b).mod(ORDER));
-                assertThat(plain(secret(a).times(secret(b)))).isEqualTo(a.multiply(b).mod(ORDER));
+                assertThat(plain(secret(a).minus(secret(b))))
+                        .isEqualTo(a.subtract(b).mod(ORDER));
+                assertThat(plain(secret(a).times(secret(b))))
+                        .isEqualTo(a.multiply(b).mod(ORDER));
             }
         }
     }

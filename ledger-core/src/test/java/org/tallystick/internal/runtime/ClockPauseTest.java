@@ -1,4 +1,4 @@
-package org.tallystick.anchor.internal.service;
+package org.tallystick.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,9 @@
-package org.tallystick.anchor.internal.service;
+package org.tallystick.internal.runtime;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -10,34 +11,34 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Work in steps, each of which can be repeated. One that fails is tried again after a pause that doubles, without end. One thread
+ * Work of a service in steps, each of which can be repeated. One that fails is tried again after a pause that doubles, without end. One thread
  * takes the steps; any may call the other methods.
  */
-public abstract class AnchorTask {
-    static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    static final Duration MAX_RETRY = Duration.ofMinutes(1);
+public abstract class ServiceTask {
+    public static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(AnchorTask.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceTask.class);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final int MAX_PROBLEM = 300;
 
-    final AnchorLedger ledger;
+    private final InstantSource clock;
     private volatile ClockPause retry = ClockPause.NONE;
     private volatile Optional<String> problem = Optional.empty();
     private volatile long failures;
 
-    AnchorTask(AnchorLedger ledger) {
-        this.ledger = ledger;
+    protected ServiceTask(InstantSource clock) {
+        this.clock = clock;
     }
 
     /** Takes one step, if there is one to take, and says whether it did. */
-    abstract boolean step() throws IOException, InterruptedException;
+    protected abstract boolean step() throws IOException, InterruptedException;
 
     /** The sentences for health about a step that has failed. */
-    abstract String describe(String problem);
+    protected abstract String describe(String problem);
 
     /** Takes a step unless the last has failed too recently; says whether that changed anything. */
-    final boolean attempt() throws InterruptedException {
-        Instant began = ledger.now();
+    public final boolean attempt() throws InterruptedException {
+        Instant began = clock.instant();
         if (!retry.isOver(began)) {
             return false;
         }
@@ -65,11 +66,11 @@ public abstract class AnchorTask {
         return problem.map(this::describe).stream().toList();
     }
 
-    final boolean isFailing() {
+    public final boolean isFailing() {
         return problem.isPresent();
     }
 
-    final long failures() {
+    public final long failures() {
         return failures;
     }
 

@@ -1,4 +1,4 @@
-package org.tallystick.anchor.internal.service;
+package org.tallystick.internal.runtime;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,12 +7,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 
 /** Gives each task a thread, so that one that blocks holds up neither the node nor another task. For any thread. */
-public final class AnchorThreads implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AnchorThreads.class);
+public final class ServiceThreads implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
 
     private final List<Thread> threads = new ArrayList<>();
     private final List<Semaphore> bells = new ArrayList<>();
@@ -20,11 +19,11 @@ public final class AnchorThreads implements AutoCloseable {
     private volatile boolean closed;
 
     /** Makes the threads. Each attempts a step after {@code poll}, and at once when any task has taken one. */
-    public AnchorThreads(List<AnchorTask> tasks, Duration poll) {
+    public ServiceThreads(String service, List<ServiceTask> tasks, Duration poll) {
         this.poll = poll;
-        for (AnchorTask task : tasks) {
+        for (ServiceTask task : tasks) {
             Semaphore bell = new Semaphore(0);
-            Thread thread = new Thread(() -> run(task, bell), "tallystick-anchor-" + threads.size());
+            Thread thread = new Thread(() -> run(task, bell), "tallystick-" + service + "-" + threads.size());
             thread.setDaemon(true);
             bells.add(bell);
             threads.add(thread);
@@ -40,7 +39,7 @@ public final class AnchorThreads implements AutoCloseable {
         bells.stream().filter(bell -> bell.availablePermits() == 0).forEach(Semaphore::release);
     }
 
-    private void run(AnchorTask task, Semaphore bell) {
+    private void run(ServiceTask task, Semaphore bell) {
         while (!closed) {
             try {
                 if (attempt(task)) {
@@ -50,12 +49,12 @@ public final class AnchorThreads implements AutoCloseable {
                     bell.drainPermits();
                 }
             } catch (InterruptedException e) {
-                LOG.debug("anchoring was interrupted; it ends if it is closed", e);
+                LOG.debug("a task was interrupted; it ends if it is closed", e);
             }
         }
     }
 
-    private static boolean attempt(AnchorTask task) throws InterruptedException {
+    private static boolean attempt(ServiceTask task) throws InterruptedException {
         try {
             return task.attempt();
         } catch (LedgerException e) {
@@ -70,7 +69,7 @@ public final class AnchorThreads implements AutoCloseable {
         closed = true;
         threads.forEach(Thread::interrupt);
         if (!SystemRuntime.joinAll(threads, SystemRuntime.INTERRUPTED)) {
-            LOG.warn("a witness or a signer ignores its interrupt; its thread ends when it returns");
+            LOG.warn("a task of a service ignores its interrupt; its thread ends when it returns");
         }
     }
 }
