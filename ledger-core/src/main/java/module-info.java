@@ -22,6 +22,7 @@ module org.tallystick.core {
     exports org.tallystick.contract.attachments;
     exports org.tallystick.contract.batch;
     exports org.tallystick.contract.governance;
+    exports org.tallystick.contract.group;
     exports org.tallystick.contract.members;
     exports org.tallystick.contract.registry;
     exports org.tallystick.contract.token;

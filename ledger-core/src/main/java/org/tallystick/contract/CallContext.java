@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -73,6 +74,9 @@ public interface CallContext extends StateReader {
 
     /** Whether a signature over a message is valid. Costs many resource units. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
+
+    /** Arithmetic on the curve edwards25519, to verify proofs or add up ciphertexts. Each operation costs resource units. */
+    Group group();
 
     /** The id of the ledger: the hash that tells it from all others. */
     Hash chainId();

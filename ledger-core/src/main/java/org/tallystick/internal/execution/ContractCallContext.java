@@ -32,6 +32,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.contract.DueQuery;
@@ -476,6 +477,11 @@ final class ContractCallContext implements SystemContext {
             troubled(e);
             throw e;
         }
+    }
+
+    @Override
+    public Group group() {
+        return Group.metered(meter::use);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class ResourceMeter {
         use(500 + bytes / 32);
     }
 
-    private void use(int units) {
+    void use(long units) {
         used = exhausted() ? used : used + units;
         if (used > limit) {
             throw new Exhausted();

@@ -37,7 +37,7 @@ final class BaseTable {
     }
 
     /** The point with y = 4/5 and an even x: one byte 0x58 and then 31 times 0x66. */
-    private static byte[] encoding() {
+    static byte[] encoding() {
         byte[] encoding = new byte[FieldElement.SIZE];
         Arrays.fill(encoding, (byte) 0x66);
         encoding[0] = 0x58;

@@ -41,6 +41,15 @@ final class Scalars {
         }
     }
 
+    /** The order of the base point in 32 bytes, little-endian. */
+    static Bytes order() {
+        byte[] bytes = new byte[WORDS * Long.BYTES];
+        for (int i = 0; i < WORDS; i++) {
+            BYTES.set(bytes, i * Long.BYTES, ORDER[i]);
+        }
+        return Bytes.wrap(bytes);
+    }
+
     /** The order of the base point in limbs. */
     static long[] orderLimbs() {
         return L.clone();

@@ -1,0 +1,349 @@
+package org.tallystick.contract.group;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.tallystick.internal.crypto.ed25519.CurvePoint;
+import org.tallystick.model.Bytes;
+
+/**
+ * The subgroup of prime order of the curve edwards25519, written additively, and the integers modulo its order.
+ *
+ * <p>A contract gets it from {@code context.group()}, and pays for each operation before it is done. The prices are the
+ * constants of this class and part of the protocol. Code outside the ledger uses {@link #unmetered()}.
+ *
+ * <p>Elements and scalars are encoded in {@value #SIZE} bytes, <b>big-endian</b> like all numbers of the ledger: the bytes of
+ * RFC 8032 in reverse. Each value has exactly one encoding.
+ *
+ * <p><b>No operation takes constant time</b>, so none may be given a secret. Values are immutable, and may pass between
+ * threads and between instances. An instance is as safe for several threads as its meter.
+ */
+public final class Group {
+    /** The bytes of an encoded element or scalar. */
+    public static final int SIZE = 32;
+
+    /** The price of {@link #element}. */
+    public static final int DECODE_UNITS = 800;
+
+    /** The price of a {@code combine}, or of the multiple of an element, without its terms. */
+    public static final int COMBINE_UNITS = 150;
+
+    /** The price of a term whose element is the generator, or comes straight from {@link #element}. */
+    public static final int TERM_UNITS = 150;
+
+    /** The price of a term with any other element. */
+    public static final int COMPUTED_TERM_UNITS = 600;
+
+    /** The price of adding or subtracting elements, and of each element in {@code encode} and {@link #accumulate}. */
+    public static final int ADD_UNITS = 10;
+
+    /** The price of an {@code encode} or {@link #accumulate} without its elements, and of each sum in the latter. */
+    public static final int ENCODE_UNITS = 100;
+
+    /** The price of an operation on scalars, except {@link #invert}. */
+    public static final int SCALAR_UNITS = 10;
+
+    /** The price of {@link #invert}. */
+    public static final int INVERT_UNITS = 300;
+
+    private static final BigInteger ORDER =
+            BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
+    private static final int MAX_DIGITS = 76;
+
+    private final LongConsumer meter;
+
+    private Group(LongConsumer meter) {
+        this.meter = meter;
+    }
+
+    /**
+     * An element of the group. It comes from a checked decoding or from operations on elements, so it never has a part of
+     * small order. A decoded one holds 5 KB of tables; to keep very many, keep their encodings.
+     */
+    public static final class Element {
+        private final CurvePoint point;
+
+        private Element(CurvePoint point) {
+            this.point = point;
+        }
+
+        /** Whether this is the neutral element, which is no safe public key. */
+        public boolean isIdentity() {
+            return point.isSameAs(CurvePoint.IDENTITY);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Element element && point.isSameAs(element.point);
+        }
+
+        @Override
+        public int hashCode() {
+            return unmetered().encode(this).hashCode();
+        }
+
+        /** The encoding in hexadecimal. Not for contracts, which pay for {@link Group#encode(Element)}. */
+        @Override
+        public String toString() {
+            return unmetered().encode(this).toHex();
+        }
+    }
+
+    /** An integer from zero to the order of the group, exclusive. */
+    public static final class Scalar {
+        private final BigInteger value;
+        private final Bytes encoding;
+
+        private Scalar(BigInteger number) {
+            value = number.mod(ORDER);
+            byte[] shortest = value.toByteArray();
+            byte[] padded = new byte[SIZE];
+            System.arraycopy(shortest, 0, padded, SIZE - shortest.length, shortest.length);
+            encoding = Bytes.wrap(padded);
+        }
+
+        /** The encoding, which {@link Group#scalar(Bytes)} reads. */
+        public Bytes toBytes() {
+            return encoding;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Scalar scalar && value.equals(scalar.value);
+        }
+
+        @Override
+        public int hashCode() {
+            return value.hashCode();
+        }
+
+        /** The decimal digits. Not for contracts, which pay for {@link Group#decimal}. */
+        @Override
+        public String toString() {
+            return value.toString();
+        }
+    }
+
+    /** The group without charges, for any thread. Not for contracts. */
+    public static Group unmetered() {
+        return new Group(units -> {});
+    }
+
+    /**
+     * The group with a meter, which also tells what a computation would cost a contract. Not for contracts.
+     *
+     * @param meter is given the price of each operation beforehand, and may throw to prevent it
+     */
+    public static Group metered(LongConsumer meter) {
+        return new Group(Objects.requireNonNull(meter, "meter"));
+    }
+
+    /** The base point of RFC 8032. Free. */
+    public Element generator() {
+        return new Element(CurvePoint.BASE);
+    }
+
+    /** The neutral element. Free. */
+    public Element identity() {
+        return new Element(CurvePoint.IDENTITY);
+    }
+
+    /**
+     * Decodes an element.
+     *
+     * @return empty unless the bytes are the canonical encoding of a point of the curve that lies in the subgroup. The
+     *     identity does: see {@link Element#isIdentity}
+     */
+    public Optional<Element> element(Bytes encoding) {
+        meter.accept(DECODE_UNITS);
+        return point(encoding).flatMap(CurvePoint::inSubgroup).map(Element::new);
+    }
+
+    /** The encoding of an element. */
+    public Bytes encode(Element element) {
+        return encode(List.of(element)).get(0);
+    }
+
+    /** The encodings of several elements, in order, for little more than the price of one. */
+    public List<Bytes> encode(List<Element> elements) {
+        meter.accept(ENCODE_UNITS + (long) ADD_UNITS * elements.size());
+        return encodings(points(elements));
+    }
+
+    /** The sum a + b. */
+    public Element add(Element a, Element b) {
+        meter.accept(ADD_UNITS);
+        return new Element(a.point.plus(b.point));
+    }
+
+    /** The difference a − b. */
+    public Element subtract(Element a, Element b) {
+        meter.accept(ADD_UNITS);
+        return new Element(a.point.minus(b.point));
+    }
+
+    /** The multiple x·a. */
+    public Element multiply(Element a, Scalar x) {
+        return combine(List.of(a), List.of(x));
+    }
+
+    /** The sum x·a + y·b, for less than its parts. */
+    public Element combine(Element a, Scalar x, Element b, Scalar y) {
+        return combine(List.of(a, b), List.of(x, y));
+    }
+
+    /** The sum x·a + y·b + z·c, for less than its parts. */
+    public Element combine(Element a, Scalar x, Element b, Scalar y, Element c, Scalar z) {
+        return combine(List.of(a, b, c), List.of(x, y, z));
+    }
+
+    /**
+     * The sum of each element times its scalar; the identity if there are none.
+     *
+     * @throws IllegalArgumentException if the lists differ in size
+     */
+    public Element combine(List<Element> elements, List<Scalar> scalars) {
+        requireSameSize(elements, scalars);
+        meter.accept(COMBINE_UNITS + (long) TERM_UNITS * elements.size());
+        List<CurvePoint> points = points(elements);
+        long computed = points.stream().filter(point -> !point.hasTables()).count();
+        meter.accept((COMPUTED_TERM_UNITS - TERM_UNITS) * computed);
+        List<Bytes> factors = new ArrayList<>();
+        for (Scalar scalar : scalars) {
+            factors.add(reversed(scalar.encoding));
+        }
+        return new Element(CurvePoint.sum(points, factors));
+    }
+
+    /**
+     * Adds an element to each of several encoded sums: the cheap way to keep running totals in a contract's state.
+     *
+     * <p>The order of the sums is not checked, and so no {@link Element} is made of them. A sum that was no element stays
+     * none, and {@link #element} refuses it in the end.
+     *
+     * @return the new sums, encoded
+     * @throws IllegalArgumentException if the lists differ in size, or a sum is no canonical encoding of a point of the curve
+     */
+    public List<Bytes> accumulate(List<Bytes> sums, List<Element> addends) {
+        requireSameSize(sums, addends);
+        meter.accept(ENCODE_UNITS + (long) (ENCODE_UNITS + ADD_UNITS) * sums.size());
+        List<CurvePoint> results = new ArrayList<>();
+        for (int i = 0; i < sums.size(); i++) {
+            CurvePoint sum = point(sums.get(i))
+                    .orElseThrow(() -> new IllegalArgumentException("a sum is no point of the curve"));
+            results.add(sum.plus(addends.get(i).point));
+        }
+        return encodings(results);
+    }
+
+    /** Decodes a scalar; empty unless there are {@value #SIZE} bytes, and their number is below the order. */
+    public Optional<Scalar> scalar(Bytes encoding) {
+        meter.accept(SCALAR_UNITS);
+        return encoding.size() == SIZE ? canonical(new BigInteger(1, encoding.toArray())) : Optional.empty();
+    }
+
+    /** A number modulo the order; it may be negative. */
+    public Scalar scalar(long number) {
+        meter.accept(SCALAR_UNITS);
+        return new Scalar(BigInteger.valueOf(number));
+    }
+
+    /**
+     * An unsigned big-endian number modulo the order: how a hash becomes a scalar.
+     *
+     * @throws IllegalArgumentException if it has more than 64 bytes
+     */
+    public Scalar reduce(Bytes number) {
+        meter.accept(SCALAR_UNITS);
+        if (number.size() > 2 * SIZE) {
+            throw new IllegalArgumentException("a number to reduce has at most 64 bytes, not " + number.size());
+        }
+        return new Scalar(new BigInteger(1, number.toArray()));
+    }
+
+    /** The decimal digits of a scalar, without leading zeros. */
+    public String decimal(Scalar x) {
+        meter.accept(SCALAR_UNITS);
+        return x.toString();
+    }
+
+    /** Reads exactly the texts that {@link #decimal} writes; empty for all others. */
+    public Optional<Scalar> parseDecimal(String digits) {
+        meter.accept(SCALAR_UNITS);
+        boolean isPlain = !digits.isEmpty()
+                && digits.length() <= MAX_DIGITS
+                && digits.chars().allMatch(digit -> digit >= '0' && digit <= '9')
+                && (digits.length() == 1 || digits.charAt(0) != '0');
+        return isPlain ? canonical(new BigInteger(digits)) : Optional.empty();
+    }
+
+    /** The sum x + y. */
+    public Scalar add(Scalar x, Scalar y) {
+        meter.accept(SCALAR_UNITS);
+        return new Scalar(x.value.add(y.value));
+    }
+
+    /** The difference x − y. */
+    public Scalar subtract(Scalar x, Scalar y) {
+        meter.accept(SCALAR_UNITS);
+        return new Scalar(x.value.subtract(y.value));
+    }
+
+    /** The product x·y. */
+    public Scalar multiply(Scalar x, Scalar y) {
+        meter.accept(SCALAR_UNITS);
+        return new Scalar(x.value.multiply(y.value));
+    }
+
+    /** The scalar −x. */
+    public Scalar negate(Scalar x) {
+        meter.accept(SCALAR_UNITS);
+        return new Scalar(x.value.negate());
+    }
+
+    /**
+     * The scalar 1/x.
+     *
+     * @throws IllegalArgumentException if x is zero
+     */
+    public Scalar invert(Scalar x) {
+        meter.accept(INVERT_UNITS);
+        if (x.value.signum() == 0) {
+            throw new IllegalArgumentException("zero has no inverse");
+        }
+        return new Scalar(x.value.modInverse(ORDER));
+    }
+
+    private static Optional<Scalar> canonical(BigInteger number) {
+        return number.compareTo(ORDER) < 0 ? Optional.of(new Scalar(number)) : Optional.empty();
+    }
+
+    private static Optional<CurvePoint> point(Bytes encoding) {
+        return encoding.size() == SIZE ? CurvePoint.decode(reversed(encoding)) : Optional.empty();
+    }
+
+    private static List<CurvePoint> points(List<Element> elements) {
+        return elements.stream().map(element -> element.point).toList();
+    }
+
+    private static List<Bytes> encodings(List<CurvePoint> points) {
+        return CurvePoint.encode(points).stream().map(Group::reversed).toList();
+    }
+
+    private static Bytes reversed(Bytes encoding) {
+        byte[] reversed = new byte[SIZE];
+        for (int i = 0; i < SIZE; i++) {
+            reversed[i] = encoding.get(SIZE - 1 - i);
+        }
+        return Bytes.wrap(reversed);
+    }
+
+    private static void requireSameSize(List<?> first, List<?> second) {
+        if (first.size() != second.size()) {
+            throw new IllegalArgumentException("the lists have " + first.size() + " and " + second.size() + " entries");
+        }
+    }
+}

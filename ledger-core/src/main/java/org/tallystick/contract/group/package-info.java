@@ -1,0 +1,2 @@
+/** Arithmetic in a group of prime order, for contracts that verify zero-knowledge proofs or add up ciphertexts. */
+package org.tallystick.contract.group;
