@@ -48,7 +48,7 @@ shared_archive=
 log_level=off
 
 case "${1:-} ${2:-}" in
-'cluster --help' | 'cluster -h') flags=-Xmx256m ;; # needs no archive
+'cluster --help' | 'cluster -h' | 'poll --help' | 'poll -h') flags=-Xmx256m ;; # needs no archive and no other program
 'cluster '*)
     prepare_fast_start
     if [ -d "$fast" ]; then classpath="$fast/*"; fi
@@ -62,6 +62,11 @@ case "${1:-} ${2:-}" in
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
+'poll '*)
+    . "$root/.ci/tools.sh"
+    belenios_program
+    flags=-Xmx64m
+    ;;
 'start '*) flags='-Xmx128m -XX:+UseSerialGC' ;;
 *) flags=-Xmx256m log_level=warn ;; # JMH hands its own flags to its forks, so no collector is chosen here
 esac

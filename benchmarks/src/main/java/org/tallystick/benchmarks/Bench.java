@@ -11,6 +11,7 @@ import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
+import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.soak.Soak;
 import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
@@ -42,7 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             Soak.class,
             StateCommitCommand.class,
             StartCommand.class,
-            GatewayBenchCommand.class
+            GatewayBenchCommand.class,
+            PollBenchCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.Median;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -132,9 +133,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return round((sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2);
+        return round(Median.of(values));
     }
 
     private static double max(double[] values) {

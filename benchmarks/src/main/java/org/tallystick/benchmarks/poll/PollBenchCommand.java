@@ -1,0 +1,131 @@
+package org.tallystick.benchmarks.poll;
+
+import static org.tallystick.benchmarks.Output.say;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.Median;
+import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Verifies one record with {@code tallystick verify-poll} and with {@code belenios-tool}, in turns, as a user would start them. */
+@Command(
+        name = "poll",
+        sortOptions = false,
+        description = {
+            "Compares the verifier of polls with belenios-tool.",
+            "Both verify one record, in turns. Each is timed as a whole process, so ours pays for the start of Java and"
+                    + " for its compilers. Passes if both accept the record, and ours takes at most half the processor time."
+        })
+public final class PollBenchCommand implements Callable<Integer> {
+    private static final double MAX_RATIO = 0.5;
+    private static final List<String> REFERENCE = List.of("belenios-tool", "election", "verify");
+
+    /** The election is the first entry of a record after its header. */
+    private static final int ELECTION_WITHIN_BYTES = 1 << 20;
+
+    private static final Pattern UUID = Pattern.compile("\"uuid\":\"([1-9A-Za-z]+)\"");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "RECORD",
+            description = "A .bel file, such as that of: sh examples/municipality.sh --story poll --json FILE")
+    private Path record;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Turns of each program; the medians count. Default: ${DEFAULT-VALUE}.")
+    private int runs;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
+    private Path json;
+
+    private PollBenchCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (runs < 1) {
+            throw new ParameterException(spec.commandLine(), "--runs must be at least 1, not " + runs);
+        }
+        String name = uuid() + ".bel"; // the reference program takes no other
+        Path directory = Files.createTempDirectory("tallystick-poll-");
+        try {
+            return compare(Files.copy(record, directory.resolve(name)));
+        } finally {
+            TemporaryDirectory.delete(directory);
+        }
+    }
+
+    private String uuid() throws IOException {
+        if (!Files.isRegularFile(record)) {
+            throw new ParameterException(spec.commandLine(), "there is no file " + record);
+        }
+        try (InputStream in = Files.newInputStream(record)) {
+            Matcher uuid = UUID.matcher(new String(in.readNBytes(ELECTION_WITHIN_BYTES), StandardCharsets.ISO_8859_1));
+            if (!uuid.find()) {
+                throw new ParameterException(spec.commandLine(), record + " is not the record of a poll");
+            }
+            return uuid.group(1);
+        }
+    }
+
+    private int compare(Path copy) throws IOException, InterruptedException {
+        Path directory = copy.getParent();
+        String program = Checkout.root().resolve("ledger-core/node/tallystick").toString();
+        TimedRun.of(directory, List.of(program, "--help")); // builds the program, if it has changed
+        double[] ours = new double[runs];
+        double[] theirs = new double[runs];
+        for (int turn = 0; turn < runs; turn++) {
+            TimedRun our = TimedRun.of(directory, List.of(program, "verify-poll", copy.toString()));
+            TimedRun their = TimedRun.of(directory, REFERENCE);
+            if (our.status() != 0 || their.status() != 0) {
+                say("Not both accept the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
+                return ExitStatus.FAILED;
+            }
+            ours[turn] = our.processorSeconds();
+            theirs[turn] = their.processorSeconds();
+            say("turn %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
+        }
+        String version = TimedRun.of(directory, List.of("belenios-tool", "--version"))
+                .output()
+                .strip();
+        return report(version, Median.of(ours), Median.of(theirs));
+    }
+
+    private int report(String version, double ours, double theirs) throws IOException {
+        double ratio = ours / theirs;
+        if (json != null) {
+            Map<String, Object> figures = new LinkedHashMap<>();
+            figures.put("record_bytes", Files.size(record));
+            figures.put("runs", runs);
+            figures.put("reference_version", version);
+            figures.put("ours_cpu_s", ours);
+            figures.put("reference_cpu_s", theirs);
+            figures.put("cpu_ratio", ratio);
+            Json.write(json, figures);
+        }
+        say("Ours takes %.2f of the processor time of belenios-tool %s; the limit is %.2f.", ratio, version, MAX_RATIO);
+        return ExitStatus.of(ratio <= MAX_RATIO);
+    }
+}

@@ -1,0 +1,54 @@
+package org.tallystick.benchmarks.poll;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A program that has run to its end.
+ *
+ * @param output what it wrote to standard output and standard error
+ * @param processorSeconds user and system time of all its threads and child processes, from its start
+ */
+record TimedRun(int status, String output, double processorSeconds) {
+    /** Java forgets the processor time of a process when it ends. The shell does not: it is the last line of {@code times}. */
+    private static final String SCRIPT = "\"$@\"; status=$?; LC_ALL=C; times; exit $status";
+
+    private static final String TIME = "(\\d+)m([\\d.]+)s";
+    private static final Pattern TIMES = Pattern.compile(TIME + " " + TIME + "\n" + TIME + " " + TIME + "\n\\z");
+    private static final int CHILDREN_USER = 5;
+    private static final int CHILDREN_SYSTEM = 7;
+
+    /** Runs a command in a directory, and waits for it. */
+    static TimedRun of(Path directory, List<String> command) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+        words.addAll(command);
+        Process shell = new ProcessBuilder(words)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        shell.getOutputStream().close();
+        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return read(shell.waitFor(), printed);
+    }
+
+    /** Separates what the program has printed from the two lines that the shell adds. */
+    static TimedRun read(int status, String printed) throws IOException {
+        Matcher times = TIMES.matcher(printed);
+        if (!times.find()) {
+            throw new IOException("the shell did not tell the processor time: " + printed);
+        }
+        return new TimedRun(
+                status,
+                printed.substring(0, times.start()),
+                seconds(times, CHILDREN_USER) + seconds(times, CHILDREN_SYSTEM));
+    }
+
+    private static double seconds(Matcher times, int minutesGroup) {
+        return 60 * Double.parseDouble(times.group(minutesGroup)) + Double.parseDouble(times.group(minutesGroup + 1));
+    }
+}
