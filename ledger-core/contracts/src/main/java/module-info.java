@@ -8,6 +8,7 @@ module org.tallystick.contracts {
     exports org.tallystick.contracts.certificate;
     exports org.tallystick.contracts.entitlement;
     exports org.tallystick.contracts.notary;
+    exports org.tallystick.contracts.poll;
 
     opens org.tallystick.contracts.anchors to
             org.tallystick.core,
@@ -22,6 +23,9 @@ module org.tallystick.contracts {
             org.tallystick.core,
             org.tallystick.testkit;
     opens org.tallystick.contracts.notary to
+            org.tallystick.core,
+            org.tallystick.testkit;
+    opens org.tallystick.contracts.poll to
             org.tallystick.core,
             org.tallystick.testkit;
 }

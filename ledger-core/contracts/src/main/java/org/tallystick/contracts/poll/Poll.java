@@ -1,0 +1,119 @@
+package org.tallystick.contracts.poll;
+
+import java.time.Instant;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Secret ballots: the bulletin board of Belenios, protocol version 1. The state is the whole public record of each poll, and has
+ * passed every public check of the protocol.
+ *
+ * <p>The records stand in {@link PollRecords} and {@link TrusteeRecords}. Stateless, and safe for use by several threads.
+ */
+public final class Poll extends PollRecords {
+    /**
+     * The role that proposes and withdraws polls, with {@link Terms#organiser} as its scope. It counts only in an order that two have
+     * approved. Each poll uses 1 of its amount.
+     */
+    public static final String ORGANISER = "organiser";
+
+    /** The role of an office that consents for its own organisation, which is the scope. A governor needs no role for that. */
+    public static final String TRUSTEE = "trustee";
+
+    private final PollTables tables = new PollTables( // the order of the tables is part of the encoding
+            table("heads", PollId.class, Head.class),
+            lookup("terms", PollId.class, Terms.class),
+            lookup("elections", PollId.class, FixedElection.class),
+            lookup("voters", VoterId.class, Voter.class),
+            lookup("ballots", Numbered.class, Bytes.class),
+            lookup("batches", Numbered.class, Batch.class),
+            lookup("tallies", PollId.class, Bytes.class),
+            lookup("seats", Numbered.class, Seat.class),
+            lookup("messages", MessageId.class, Message.class),
+            table("unfinished", PollId.class, Phase.class),
+            lookup("mandates", AccountId.class, Long.class));
+
+    /** Version 1. */
+    public Poll() {
+        super("poll", 1);
+        labels("en", PollLabels.ENGLISH);
+        labels("nl", PollLabels.DUTCH);
+        registerCalls();
+        registerQueries();
+    }
+
+    private void registerCalls() {
+        ProposalRules proposals = new ProposalRules(tables);
+        call(Propose.class, proposals::propose);
+        act(Withdraw.class, proposals::withdraw);
+        act(Consent.class, proposals::consent);
+        act(ListCredentials.class, proposals::list);
+        CeremonyRules ceremony = new CeremonyRules(tables);
+        act(Certify.class, ceremony::certify);
+        act(Commit.class, ceremony::commit);
+        act(Deal.class, ceremony::deal);
+        act(Confirm.class, ceremony::confirm);
+        act(Complain.class, ceremony::complain);
+        act(Endorse.class, ceremony::endorse);
+        VotingRules voting = new VotingRules(tables, ceremony);
+        call(Cast.class, voting::cast);
+        act(Close.class, voting::close);
+        act(Decrypt.class, voting::decrypt);
+        act(Announce.class, voting::announce);
+    }
+
+    private void registerQueries() {
+        query(HeadOf.class, (of, state) -> tables.heads().get(state, new PollId(of.poll())));
+        query(TermsOf.class, (of, state) -> tables.termsOf(state, of.poll()));
+        query(
+                ElectionOf.class,
+                (of, state) -> tables.elections().get(state, new PollId(tables.known(state, of.poll()))));
+        query(DeadlineOf.class, (of, state) -> PollClock.deadline(state, tables.head(state, of.poll()), of.now()));
+        query(BatchOf.class, (of, state) -> tables.batch(state, tables.known(state, of.poll()), of.number()));
+        query(VoterOf.class, (of, state) -> tables.voter(state, tables.known(state, of.poll()), of.credential()));
+        query(OverviewOf.class, (of, state) -> tables.overview(state, of.poll()));
+        query(BallotOf.class, (of, state) -> tables.ballot(state, tables.known(state, of.poll()), of.number()));
+        query(BallotsOf.class, (of, state) -> tables.ballotsAfter(state, of.poll(), of.after()));
+        query(TallyOf.class, (of, state) -> tables.tallies().get(state, new PollId(tables.known(state, of.poll()))));
+        query(SeatsOf.class, (of, state) -> tables.seatsOf(state, tables.known(state, of.poll())));
+        query(
+                MessagesOf.class,
+                (of, state) -> tables.sent(state, tables.known(state, of.poll()), of.attempt(), of.step()));
+        query(AllPolls.class, (all, state) -> tables.headsAfter(state, all.after()));
+        query(Unfinished.class, (all, state) -> tables.unfinishedAfter(state, all.after(), MAX_PAGE));
+        query(Due.class, (due, state) -> tables.due(state, due.now()));
+    }
+
+    /** The table {@code heads}, by a poll's id, for proofs. */
+    public StateMap<PollId, Head> heads() {
+        return tables.heads();
+    }
+
+    /** The table {@code terms}, for proofs. */
+    public StateMap<PollId, Terms> terms() {
+        return tables.terms();
+    }
+
+    /** The table {@code elections}, for proofs. */
+    public StateMap<PollId, FixedElection> elections() {
+        return tables.elections();
+    }
+
+    /** The table {@code voters}, for proofs. */
+    public StateMap<VoterId, Voter> voters() {
+        return tables.voters();
+    }
+
+    /** The hash by which a head and a {@link Consent} name terms. */
+    public Hash hashOf(Terms terms) {
+        return tables.hashOf(terms);
+    }
+
+    /** Throws the {@link FlawedTerms} that {@link Propose} would for their form, so that a service can ask before two persons sign. */
+    public static void checkForm(Terms terms, Instant now) throws ContractRevert {
+        PollForm.check(terms, now);
+    }
+}

@@ -1,0 +1,15 @@
+package org.tallystick.contracts.poll;
+
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Reason;
+
+/** How the rules of {@link Poll} revert. */
+final class PollChecks {
+    private PollChecks() {}
+
+    static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
+            throw new ContractRevert(otherwise);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.tallystick.contracts.poll;
+
+import static org.tallystick.contracts.poll.PollChecks.require;
+
+import java.time.Instant;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.poll.PollRecords.Deadline;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.TooLate;
+
+/**
+ * The deadlines of a poll. A stop moves one by as long as it lasts, and so exactly as far as the time goes on meanwhile: a deadline
+ * that has passed stays passed.
+ */
+final class PollClock {
+    private PollClock() {}
+
+    static Deadline until(CallContext context, Instant end) {
+        return new Deadline(end, context.stoppedFor(context.timestamp()).toMillis());
+    }
+
+    static Instant deadline(StateReader state, Head head, Instant now) {
+        Deadline deadline = head.deadline();
+        return head.phase().isOver()
+                ? deadline.at()
+                : deadline.at().plusMillis(state.stoppedFor(now).toMillis() - deadline.stoppedMs());
+    }
+
+    /** Reverts once the deadline has passed; else gives the head with its deadline as of this block. */
+    static Head inTime(CallContext context, Head head) throws ContractRevert {
+        Instant end = deadline(context, head, context.timestamp());
+        require(context.timestamp().isBefore(end), new TooLate(end));
+        return head.in(head.phase(), until(context, end));
+    }
+}

@@ -1,0 +1,102 @@
+package org.tallystick.contracts.poll;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.poll.PollRecords.FlawedTerms;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
+import org.tallystick.model.Amount;
+
+/** The checks of a poll's terms that need no state. */
+final class PollForm {
+    private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final int MIN_ID = 14;
+    private static final int MAX_DAYS = 366;
+
+    private PollForm() {}
+
+    static void check(Terms terms, Instant now) throws ContractRevert {
+        require(isId(terms.poll()), TermsFlaw.ID);
+        require(isText(terms.organiser()) && isText(terms.name()) && isLine(terms.description()), TermsFlaw.TEXT);
+        checkOrderOfOptions(terms);
+        for (int place = 0; place < terms.questions().size(); place++) {
+            checkQuestion(terms.questions().get(place), terms.optionsOf(place));
+        }
+        Instant closes = terms.closes();
+        require(closes.isAfter(terms.opens()) && closes.isAfter(now), TermsFlaw.DATES);
+        require(!closes.isAfter(now.plus(Duration.ofDays(MAX_DAYS))), TermsFlaw.DATES);
+        int voters = terms.credentials().size();
+        require(
+                terms.minTurnout() >= 1 && terms.minTurnout() <= voters && voters <= Poll.MAX_CREDENTIALS,
+                TermsFlaw.TURNOUT);
+        checkTrustees(terms.trustees(), terms.threshold());
+    }
+
+    private static void checkOrderOfOptions(Terms terms) throws ContractRevert {
+        int questions = terms.questions().size();
+        require(questions >= 1, TermsFlaw.OPTIONS);
+        require(questions <= Poll.MAX_QUESTIONS && terms.options().size() <= Poll.MAX_OPTIONS, TermsFlaw.TOO_LARGE);
+        int previous = 0;
+        for (Option option : terms.options()) {
+            require(option.question() >= previous && option.question() < questions, TermsFlaw.OPTIONS);
+            previous = option.question();
+        }
+    }
+
+    private static void checkQuestion(QuestionTerms question, List<Option> options) throws ContractRevert {
+        List<String> texts = options.stream().map(Option::text).toList();
+        require(isText(question.text()) && texts.stream().allMatch(PollForm::isText), TermsFlaw.TEXT);
+        require(!texts.isEmpty() && areDistinct(texts), TermsFlaw.OPTIONS);
+        require(question.min() >= 0 && question.min() <= question.max(), TermsFlaw.LIMITS);
+        require(question.max() >= 1 && question.max() <= options.size(), TermsFlaw.LIMITS);
+        require(!question.budget().equals(Optional.of(Amount.ZERO)), TermsFlaw.BUDGET);
+        Amount budget = question.budget().orElse(Amount.ZERO);
+        require(options.stream().allMatch(option -> option.cost().compareTo(budget) <= 0), TermsFlaw.BUDGET);
+    }
+
+    /** A minority must not decrypt, and no single trustee must be needed for it. */
+    private static void checkTrustees(List<String> trustees, int threshold) throws ContractRevert {
+        require(trustees.size() <= Poll.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
+        require(trustees.stream().allMatch(PollForm::isText), TermsFlaw.TRUSTEES);
+        require(threshold > trustees.size() / 2 && threshold < trustees.size(), TermsFlaw.TRUSTEES);
+    }
+
+    private static boolean areDistinct(List<String> texts) {
+        return new TreeSet<>(texts).size() == texts.size();
+    }
+
+    private static boolean isId(String id) {
+        for (int place = 0; place < id.length(); place++) {
+            if (BASE58.indexOf(id.charAt(place)) < 0) {
+                return false;
+            }
+        }
+        return id.length() >= MIN_ID && id.length() <= Poll.MAX_ID;
+    }
+
+    private static boolean isText(String text) {
+        return !text.trim().isEmpty() && isLine(text);
+    }
+
+    private static boolean isLine(String text) {
+        for (int place = 0; place < text.length(); place++) {
+            char letter = text.charAt(place);
+            boolean isControl = letter < ' ' || (letter >= 0x7f && letter <= 0x9f);
+            boolean breaksOrReorders = (letter >= 0x2028 && letter <= 0x202e) || (letter >= 0x2066 && letter <= 0x2069);
+            if (isControl || breaksOrReorders) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void require(boolean condition, TermsFlaw otherwise) throws ContractRevert {
+        PollChecks.require(condition, new FlawedTerms(otherwise));
+    }
+}

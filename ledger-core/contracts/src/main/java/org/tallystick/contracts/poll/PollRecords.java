@@ -1,0 +1,375 @@
+package org.tallystick.contracts.poll;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.Unit;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** The records of {@link Poll} for organisers, voters and auditors; it inherits them, so write {@code Poll.Cast}. */
+public abstract class PollRecords extends TrusteeRecords {
+    /** The minimum turnout that an organiser should be offered. */
+    public static final int DEFAULT_MIN_TURNOUT = 20;
+
+    /** The most credentials of a poll. */
+    public static final int MAX_CREDENTIALS = 100_000;
+
+    /** The credentials in each batch of a list but the last. */
+    public static final int BATCH_SIZE = 200;
+
+    /** The most bytes of a ballot. */
+    public static final int MAX_BALLOT = 36 << 10;
+
+    /** The most entries in the answer to a query. */
+    public static final int MAX_PAGE = 50;
+
+    static final String CENTS = "EUR/100";
+
+    PollRecords(String id, int version) {
+        super(id, version);
+    }
+
+    /**
+     * A question, whose options stand in {@link Terms#options}.
+     *
+     * @param text what is asked
+     * @param min the fewest options that a voter chooses
+     * @param max the most
+     * @param blank whether a voter may vote blank
+     * @param budget present if the result is to name the options that win within it
+     */
+    public record QuestionTerms(
+            @Published @MaxBytes(300) String text,
+            int min,
+            int max,
+            boolean blank,
+            @Unit(CENTS) Optional<Amount> budget) {}
+
+    /** An option of the question at a place, from 0. Its cost is zero unless that question has a budget. */
+    public record Option(
+            int question,
+            @Published @MaxBytes(200) String text,
+            @Unit(CENTS) Amount cost) {}
+
+    /**
+     * Fixes who may vote, before the list is on the ledger.
+     *
+     * @param size the number of credentials
+     * @param hash of the list as Belenios writes it; the trustees check this
+     * @param firstLink the {@link Batch#link} of the first batch; the contract checks this
+     */
+    public record CredentialList(int size, Hash hash, Hash firstLink) {}
+
+    /** Public credentials of 32 bytes, ascending, and the link of the next batch: all zeros after the last. */
+    public record Batch(@MaxItems(BATCH_SIZE) List<@MaxBytes(32) Bytes> credentials, Hash next) {
+        /** Cuts a sorted list into batches, each of which fixes all later ones. */
+        public static List<Batch> chain(List<Bytes> sorted) {
+            List<Batch> batches = new ArrayList<>();
+            Hash next = Hash.ZERO;
+            for (int place = (sorted.size() + BATCH_SIZE - 1) / BATCH_SIZE - 1; place >= 0; place--) {
+                int from = place * BATCH_SIZE;
+                Batch batch =
+                        new Batch(List.copyOf(sorted.subList(from, Math.min(sorted.size(), from + BATCH_SIZE))), next);
+                batches.add(0, batch);
+                next = batch.link();
+            }
+            return batches;
+        }
+
+        /** SHA-256 of the credentials, each after its length in two bytes, and then {@link #next}. */
+        public Hash link() {
+            CanonicalWriter out = new CanonicalWriter(BATCH_SIZE * 34 + 32);
+            for (Bytes credential : credentials) {
+                out.bytes16(credential);
+            }
+            return Sha256.hash(out.hash(next).toBytes());
+        }
+    }
+
+    /**
+     * All that is decided about a poll. Texts are single lines without control characters.
+     *
+     * @param poll its id, the {@code uuid} of Belenios: 14 to 32 random characters of Base58
+     * @param organiser the scope of the role {@link Poll#ORGANISER}
+     * @param name its title
+     * @param description may be empty
+     * @param questions at least one
+     * @param options of all questions, in their order
+     * @param opens ballots count from this time on
+     * @param closes and before this one, at most a year after the proposal
+     * @param minTurnout with fewer ballots nothing is decrypted; from 1 to the number of credentials
+     * @param trustees their organisations, at least three
+     * @param threshold how many of them decrypt: more than half, and not all
+     * @param credentials who may vote
+     */
+    public record Terms(
+            @Published @MaxBytes(MAX_ID) String poll,
+            @Published @MaxBytes(64) String organiser,
+            @Published @MaxBytes(200) String name,
+            @Published @MaxBytes(2_000) String description,
+            @MaxItems(MAX_QUESTIONS) List<QuestionTerms> questions,
+            @MaxItems(MAX_OPTIONS) List<Option> options,
+            Instant opens,
+            Instant closes,
+            int minTurnout,
+            @Published @MaxItems(MAX_TRUSTEES) List<@MaxBytes(64) String> trustees,
+            int threshold,
+            CredentialList credentials) {
+        /** The options of the question at a place, from 0. */
+        public List<Option> optionsOf(int question) {
+            return options.stream()
+                    .filter(option -> option.question() == question)
+                    .toList();
+        }
+    }
+
+    /** Proposes a poll; an order of an office with the role {@link Poll#ORGANISER}. Answers with the hash of the terms. */
+    public record Propose(Terms terms) implements Call<Hash> {}
+
+    /** Ends a poll in which no ballot can have been cast yet; an order like {@link Propose}. */
+    public record Withdraw(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
+
+    /** Adds the next batch to the list. The terms fix every batch, so any account may send it. */
+    public record ListCredentials(@MaxBytes(MAX_ID) String poll, Batch batch) implements Call<Void> {}
+
+    /** Casts a binary ballot; any account may send it. Answers with its number, from 1, also when it was cast before. */
+    public record Cast(
+            @MaxBytes(MAX_ID) String poll,
+            @MaxBytes(MAX_BALLOT) Bytes ballot) implements Call<Integer> {}
+
+    /** Ends the phase, or the attempt at a key, whose {@linkplain Head#deadline deadline} has passed. Any account may send it. */
+    public record Close(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
+
+    /** The head of a poll; empty if there is no such poll. */
+    public record HeadOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Head>> {}
+
+    /** The terms of a poll. Like all queries below that name a poll, it reverts with {@link UnknownPoll}. */
+    public record TermsOf(@MaxBytes(MAX_ID) String poll) implements Query<Terms> {}
+
+    /** The election; empty until it is fixed. */
+    public record ElectionOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<FixedElection>> {}
+
+    /** Head, terms and election together: one proof has all three rows. */
+    public record OverviewOf(@MaxBytes(MAX_ID) String poll) implements Query<Overview> {}
+
+    /** The answer to {@link OverviewOf}. */
+    public record Overview(Head head, Terms terms, Optional<FixedElection> election) {}
+
+    /** The deadline of the present phase, moved by all stops until a time that is not before the last block's. */
+    public record DeadlineOf(@MaxBytes(MAX_ID) String poll, Instant now) implements Query<Instant> {}
+
+    /** The batch of the list with a number, from 1; empty until it is sent. */
+    public record BatchOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Batch>> {}
+
+    /** The row of a credential; empty if it is not listed. */
+    public record VoterOf(
+            @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) implements Query<Optional<Voter>> {}
+
+    /** The ballot with a number, from 1; empty until it is cast. */
+    public record BallotOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Bytes>> {}
+
+    /** Up to {@link #MAX_PAGE} ballots, in their order, that follow the first {@code after}. */
+    public record BallotsOf(@MaxBytes(MAX_ID) String poll, int after) implements Query<List<Bytes>> {}
+
+    /** The sum of the ballots so far, as alpha and beta of each choice; empty until the election is fixed. */
+    public record TallyOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Bytes>> {}
+
+    /** Up to {@link #MAX_PAGE} heads in the order of their ids, after an id; the empty id begins. */
+    public record AllPolls(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
+
+    /** The same for the polls that are not {@linkplain Phase#isOver over}. */
+    public record Unfinished(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
+
+    /** For a keeper: the polls whose deadline has passed. */
+    public record Due(Instant now) implements Query<List<Close>> {}
+
+    /** Where a poll stands. It never returns to an earlier phase. */
+    public enum Phase {
+        /** The trustees' organisations are asked to consent. */
+        PROPOSED,
+        /** The trustees make the key. */
+        CEREMONY,
+        /** The key is made; the list is to be completed and endorsed. */
+        KEYED,
+        /** The election is fixed. Ballots count from {@link Terms#opens} until the deadline. */
+        OPEN,
+        /** The trustees decrypt the tally. */
+        CLOSED,
+        /** The result is announced. */
+        COUNTED,
+        /** Closed below the minimum turnout, and never decrypted. */
+        VOID,
+        /** Withdrawn before the first ballot. */
+        WITHDRAWN,
+        /** It did not open in time, had no key after all attempts, or had no result 30 days after the close. */
+        FAILED;
+
+        /** Whether the election is still to be fixed. */
+        public boolean isPreparing() {
+            return this == PROPOSED || this == CEREMONY || this == KEYED;
+        }
+
+        /** Whether nothing follows. */
+        public boolean isOver() {
+            return !isPreparing() && this != OPEN && this != CLOSED;
+        }
+    }
+
+    /**
+     * The end of the present phase.
+     *
+     * @param at as of the last change of the head; a later stop moves it
+     * @param stoppedMs for how long the contract had been stopped by then
+     */
+    public record Deadline(Instant at, long stoppedMs) {}
+
+    /** The last event of the Belenios record: its height, from 0, and its hash. */
+    public record LastEvent(int height, Hash hash) {}
+
+    /** The blank votes of a question, the votes of each option, and the places of those that win within its budget, best first. */
+    public record QuestionResult(int blank, List<Integer> votes, List<Integer> winners) {}
+
+    /** The result of each question, and the trustees whose decryptions give it. */
+    public record Result(List<QuestionResult> questions, List<Integer> trustees) {}
+
+    /**
+     * All that changes about a poll, in one small row.
+     *
+     * @param poll its id
+     * @param terms SHA-256 of the row of its terms
+     * @param phase where it stands
+     * @param deadline when {@link Close} becomes possible
+     * @param attempt the latest attempt at the key; 0 before all have consented
+     * @param listed the credentials on the ledger
+     * @param turnout the ballots
+     * @param lastEvent present once the election is fixed
+     * @param result present once it is counted
+     */
+    public record Head(
+            String poll,
+            Hash terms,
+            Phase phase,
+            Deadline deadline,
+            int attempt,
+            int listed,
+            int turnout,
+            Optional<LastEvent> lastEvent,
+            Optional<Result> result) {
+        Head in(Phase next, Deadline end) {
+            return new Head(poll, terms, next, end, attempt, listed, turnout, lastEvent, result);
+        }
+
+        Head withNextAttempt() {
+            return new Head(poll, terms, phase, deadline, attempt + 1, listed, turnout, lastEvent, result);
+        }
+
+        Head withListed(int count) {
+            return new Head(poll, terms, phase, deadline, attempt, count, turnout, lastEvent, result);
+        }
+
+        Head withBallot() {
+            return new Head(poll, terms, phase, deadline, attempt, listed, turnout + 1, lastEvent, result);
+        }
+
+        Head after(LastEvent event) {
+            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, Optional.of(event), result);
+        }
+
+        Head withResult(Result counted) {
+            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, lastEvent, Optional.of(counted));
+        }
+    }
+
+    /**
+     * What a voter encrypts for. It never changes.
+     *
+     * @param version of the Belenios protocol
+     * @param json the election; its hash is that of these bytes
+     * @param key the public key in it
+     * @param fixed when the trustees endorsed it: the timestamp of an exported record
+     */
+    public record FixedElection(int version, Bytes json, Bytes key, Instant fixed) {}
+
+    /** The key of a poll's head, terms, election and tally. */
+    public record PollId(@MaxBytes(MAX_ID) String poll) {}
+
+    /** The key of a poll's batch, ballot or trustee. */
+    public record Numbered(@MaxBytes(MAX_ID) String poll, int number) {}
+
+    /** The key of a credential's row. */
+    public record VoterId(
+            @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) {}
+
+    /** A ballot that counts: its number, the SHA-256 of its JSON, and the time of its block. */
+    public record Vote(int number, Hash tracker, Instant at) {}
+
+    /** The row of a listed credential. */
+    public record Voter(Optional<Vote> vote) {}
+
+    /** A poll has entered a phase. */
+    public record PhaseEntered(@MaxBytes(MAX_ID) String poll, Phase phase) implements Event {}
+
+    /** What is wrong with terms. */
+    public enum TermsFlaw {
+        /** See {@link Terms#poll}. */
+        ID,
+        /** A text is empty or has a control character. */
+        TEXT,
+        /** Options are out of order, missing, or twice in a question. */
+        OPTIONS,
+        /** Not {@code 0 <= min <= max <= options} with {@code max >= 1}. */
+        LIMITS,
+        /** A budget of zero, a cost above the budget, or a cost without a budget. */
+        BUDGET,
+        /** See {@link Terms#closes}. */
+        DATES,
+        /** See {@link Terms#minTurnout} and {@link #MAX_CREDENTIALS}. */
+        TURNOUT,
+        /** See {@link Terms#trustees} and {@link Terms#threshold}. */
+        TRUSTEES,
+        /** A call of the poll would exceed the ledger's limits for a transaction. */
+        TOO_LARGE
+    }
+
+    /** The terms cannot be used. */
+    public record FlawedTerms(TermsFlaw flaw) implements Reason {}
+
+    /** No poll has this id. */
+    public record UnknownPoll() implements Reason {}
+
+    /** A poll has or had this id. */
+    public record KnownPoll() implements Reason {}
+
+    /** The call is not possible in this phase. */
+    public record WrongPhase(Phase phase) implements Reason {}
+
+    /** Voting, or the close, is possible only from this time on. */
+    public record TooEarly(Instant from) implements Reason {}
+
+    /** The time for this call is over. */
+    public record TooLate(Instant since) implements Reason {}
+
+    /** This is not the next batch of the list that the terms fix. */
+    public record WrongBatch(int listed) implements Reason {}
+
+    /** Not all credentials are on the ledger. */
+    public record ListIncomplete(int listed) implements Reason {}
+
+    /** The ballot's credential is not on the list. */
+    public record NotListed() implements Reason {}
+
+    /** The credential has cast another ballot; the first is final. */
+    public record AlreadyUsed() implements Reason {}
+}

@@ -1,0 +1,186 @@
+package org.tallystick.contracts.poll;
+
+import static org.tallystick.contracts.poll.PollChecks.require;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.poll.PollRecords.Batch;
+import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Numbered;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.PhaseEntered;
+import org.tallystick.contracts.poll.PollRecords.PollId;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.UnknownPoll;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterId;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.TrusteeRecords.AlreadySent;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessageId;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The state of {@link Poll}. A head's counts say which rows exist, so a missing row is an error and never an empty one.
+ *
+ * @param heads by a poll's id, like the next two
+ * @param terms never change
+ * @param elections never change
+ * @param voters a row for each listed credential
+ * @param ballots by their numbers, from 1
+ * @param batches by their numbers, from 1
+ * @param tallies the sum of each poll's ballots
+ * @param seats by the numbers of the trustees who have consented
+ * @param messages of all attempts
+ * @param unfinished the polls that are not over
+ * @param mandates how many polls each account has proposed
+ */
+record PollTables(
+        StateMap<PollId, Head> heads,
+        StateMap<PollId, Terms> terms,
+        StateMap<PollId, FixedElection> elections,
+        StateMap<VoterId, Voter> voters,
+        StateMap<Numbered, Bytes> ballots,
+        StateMap<Numbered, Batch> batches,
+        StateMap<PollId, Bytes> tallies,
+        StateMap<Numbered, Seat> seats,
+        StateMap<MessageId, Message> messages,
+        StateMap<PollId, Phase> unfinished,
+        StateMap<AccountId, Long> mandates) {
+    Head head(StateReader state, String poll) throws ContractRevert {
+        return heads.get(state, new PollId(poll)).orElseThrow(() -> new ContractRevert(new UnknownPoll()));
+    }
+
+    /** The head of a poll that must be in a phase. */
+    Head head(StateReader state, String poll, Phase phase) throws ContractRevert {
+        Head head = head(state, poll);
+        require(head.phase() == phase, new WrongPhase(head.phase()));
+        return head;
+    }
+
+    /** The id, once the poll is known to exist. */
+    String known(StateReader state, String poll) throws ContractRevert {
+        return head(state, poll).poll();
+    }
+
+    Terms termsOf(StateReader state, String poll) throws ContractRevert {
+        return terms.get(state, new PollId(poll)).orElseThrow(() -> new ContractRevert(new UnknownPoll()));
+    }
+
+    Hash hashOf(Terms row) {
+        return Sha256.hash(terms.encode(row));
+    }
+
+    void put(CallContext context, Head head) {
+        heads.put(context, new PollId(head.poll()), head);
+    }
+
+    /** Stores a head in its next phase, which is to last until a time. */
+    void enter(CallContext context, Head head, Phase phase, Instant until) {
+        put(context, head.in(phase, PollClock.until(context, until)));
+        if (phase.isOver()) {
+            unfinished.remove(context, new PollId(head.poll()));
+        } else {
+            unfinished.put(context, new PollId(head.poll()), phase);
+        }
+        context.emit(new PhaseEntered(head.poll(), phase));
+    }
+
+    /** Stores a head in its last phase; the deadline then says when that began. */
+    void finish(CallContext context, Head head, Phase phase) {
+        enter(context, head, phase, context.timestamp());
+    }
+
+    Optional<Batch> batch(StateReader state, String poll, int number) {
+        return batches.get(state, new Numbered(poll, number));
+    }
+
+    Optional<Voter> voter(StateReader state, String poll, Bytes credential) {
+        return voters.get(state, new VoterId(poll, credential));
+    }
+
+    Overview overview(StateReader state, String poll) throws ContractRevert {
+        return new Overview(head(state, poll), termsOf(state, poll), elections.get(state, new PollId(poll)));
+    }
+
+    Optional<Bytes> ballot(StateReader state, String poll, int number) {
+        return ballots.get(state, new Numbered(poll, number));
+    }
+
+    List<Bytes> ballotsAfter(StateReader state, String poll, int after) throws ContractRevert {
+        int turnout = head(state, poll).turnout();
+        List<Bytes> page = new ArrayList<>();
+        for (int before = Math.max(0, after); before < turnout && page.size() < Poll.MAX_PAGE; before++) {
+            page.add(ballot(state, poll, before + 1).orElseThrow());
+        }
+        return page;
+    }
+
+    List<Seat> seatsOf(StateReader state, String poll) {
+        List<Seat> taken = new ArrayList<>();
+        for (int trustee = 1; trustee <= Poll.MAX_TRUSTEES; trustee++) {
+            seats.get(state, new Numbered(poll, trustee)).ifPresent(taken::add);
+        }
+        return taken;
+    }
+
+    List<Message> sent(StateReader state, String poll, int attempt, Step step) {
+        List<Message> sent = new ArrayList<>();
+        for (int trustee = 1; trustee <= Poll.MAX_TRUSTEES; trustee++) {
+            messages.get(state, new MessageId(poll, attempt, step, trustee)).ifPresent(sent::add);
+        }
+        return sent;
+    }
+
+    /** What has been sent for a step of the latest attempt, in the order of the trustees. */
+    List<Bytes> bodies(StateReader state, Head head, Step step) {
+        return sent(state, head.poll(), head.attempt(), step).stream()
+                .map(Message::body)
+                .toList();
+    }
+
+    Optional<Bytes> body(StateReader state, Head head, Step step, int trustee) {
+        return messages.get(state, new MessageId(head.poll(), head.attempt(), step, trustee))
+                .map(Message::body);
+    }
+
+    /** Keeps a trustee's message for a step, which it can take only once. */
+    void post(CallContext context, Head head, Step step, Message message) throws ContractRevert {
+        MessageId id = new MessageId(head.poll(), head.attempt(), step, message.trustee());
+        require(messages.get(context, id).isEmpty(), new AlreadySent(step));
+        messages.put(context, id, message);
+    }
+
+    List<Head> headsAfter(StateReader state, String after) {
+        return heads.entries(state).after(new PollId(after)).first(Poll.MAX_PAGE).stream()
+                .map(StateMap.Entry::value)
+                .toList();
+    }
+
+    List<Head> unfinishedAfter(StateReader state, String after, int max) {
+        return unfinished.entries(state).after(new PollId(after)).first(max).stream()
+                .map(entry -> heads.get(state, entry.key()).orElseThrow())
+                .toList();
+    }
+
+    List<Close> due(StateReader state, Instant now) {
+        return unfinishedAfter(state, "", StateMap.MAX_LIST).stream()
+                .filter(head -> !now.isBefore(PollClock.deadline(state, head, now)))
+                .map(head -> new Close(head.poll()))
+                .toList();
+    }
+}

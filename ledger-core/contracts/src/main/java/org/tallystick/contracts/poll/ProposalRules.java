@@ -1,0 +1,127 @@
+package org.tallystick.contracts.poll;
+
+import static org.tallystick.contracts.poll.PollChecks.require;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contracts.poll.PollRecords.Batch;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.Deadline;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.KnownPoll;
+import org.tallystick.contracts.poll.PollRecords.ListCredentials;
+import org.tallystick.contracts.poll.PollRecords.Numbered;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.PollId;
+import org.tallystick.contracts.poll.PollRecords.Propose;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterId;
+import org.tallystick.contracts.poll.PollRecords.Withdraw;
+import org.tallystick.contracts.poll.PollRecords.WrongBatch;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
+import org.tallystick.contracts.poll.TrusteeRecords.Consented;
+import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
+import org.tallystick.contracts.poll.TrusteeRecords.OtherTerms;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+
+/** What people decide about a poll: its terms, their consent, its withdrawal; and the list that the terms fix. */
+record ProposalRules(PollTables tables) {
+    Hash propose(Propose call, CallContext context) throws ContractRevert {
+        Terms terms = call.terms();
+        PollForm.check(terms, context.timestamp());
+        long proposed = tables.mandates().get(context, context.sender()).orElse(0L) + 1;
+        requireOrder(context, terms, Amount.of(proposed));
+        require(tables.heads().get(context, new PollId(terms.poll())).isEmpty(), new KnownPoll());
+        tables.mandates().put(context, context.sender(), proposed);
+        tables.terms().put(context, new PollId(terms.poll()), terms);
+        Hash hash = tables.hashOf(terms);
+        Deadline end = PollClock.until(context, terms.closes());
+        Head head = new Head(terms.poll(), hash, Phase.PROPOSED, end, 0, 0, 0, Optional.empty(), Optional.empty());
+        tables.enter(context, head, Phase.PROPOSED, terms.closes());
+        return hash;
+    }
+
+    void withdraw(Withdraw call, CallContext context) throws ContractRevert {
+        Head head = tables.head(context, call.poll());
+        Terms terms = tables.termsOf(context, call.poll());
+        requireOrder(context, terms, Amount.ZERO);
+        boolean awaitsFirstDay =
+                head.phase() == Phase.OPEN && context.timestamp().isBefore(terms.opens());
+        require(head.phase().isPreparing() || awaitsFirstDay, new WrongPhase(head.phase()));
+        tables.finish(context, head, Phase.WITHDRAWN);
+    }
+
+    void consent(Consent call, CallContext context) throws ContractRevert {
+        Head head = preparing(context, call.poll());
+        Terms terms = tables.termsOf(context, call.poll());
+        int trustee = terms.trustees().indexOf(call.organisation()) + 1;
+        require(trustee > 0, new NotATrustee());
+        requireDecision(context, call.organisation());
+        require(call.terms().equals(head.terms()), new OtherTerms());
+        Seat seat = new Seat(trustee, call.organisation(), context.sender(), call.service());
+        tables.seats().put(context, new Numbered(call.poll(), trustee), seat);
+        context.emit(new Consented(call.poll(), call.organisation()));
+        if (head.phase() == Phase.PROPOSED
+                && tables.seatsOf(context, call.poll()).size()
+                        == terms.trustees().size()) {
+            tables.enter(context, head.withNextAttempt(), Phase.CEREMONY, terms.closes());
+        }
+    }
+
+    void list(ListCredentials call, CallContext context) throws ContractRevert {
+        Head head = preparing(context, call.poll());
+        CredentialList list = tables.termsOf(context, call.poll()).credentials();
+        List<Bytes> credentials = call.batch().credentials();
+        int missing = list.size() - head.listed();
+        int number = head.listed() / Poll.BATCH_SIZE + 1;
+        Optional<Batch> previous = tables.batch(context, call.poll(), number - 1);
+        WrongBatch wrong = new WrongBatch(head.listed());
+        require(missing > 0 && credentials.size() == Math.min(missing, Poll.BATCH_SIZE), wrong);
+        require(call.batch().link().equals(previous.map(Batch::next).orElse(list.firstLink())), wrong);
+        require(call.batch().next().equals(Hash.ZERO) == (missing == credentials.size()), wrong);
+        Bytes last = previous.map(batch -> batch.credentials().get(Poll.BATCH_SIZE - 1))
+                .orElse(Bytes.EMPTY);
+        for (Bytes credential : credentials) {
+            require(credential.compareTo(last) > 0, wrong);
+            tables.voters().put(context, new VoterId(call.poll(), credential), new Voter(Optional.empty()));
+            last = credential;
+        }
+        tables.batches().put(context, new Numbered(call.poll(), number), call.batch());
+        tables.put(context, head.withListed(head.listed() + credentials.size()));
+    }
+
+    private Head preparing(CallContext context, String poll) throws ContractRevert {
+        Head head = tables.head(context, poll);
+        require(head.phase().isPreparing(), new WrongPhase(head.phase()));
+        return head;
+    }
+
+    private static void requireOrder(CallContext context, Terms terms, Amount amount) throws ContractRevert {
+        context.requireRole(Poll.ORGANISER, terms.organiser(), amount);
+        context.requireApproval();
+    }
+
+    /** Checks for the organisation's own governor or office. A majority of the governors cannot consent in its place. */
+    private static void requireDecision(CallContext context, String organisation) throws ContractRevert {
+        if (context.order().isPresent()) {
+            context.requireRole(Poll.TRUSTEE, organisation, Amount.ZERO);
+            require(context.organisation().orElse(organisation).equals(organisation), new NotATrustee());
+            return;
+        }
+        List<Governor> governors =
+                context.query(new GovernanceContract.Status()).governance().governors();
+        boolean isItsGovernor = governors.stream()
+                .anyMatch(governor -> governor.account().equals(context.sender())
+                        && governor.name().equals(organisation));
+        require(isItsGovernor, new NotATrustee());
+    }
+}

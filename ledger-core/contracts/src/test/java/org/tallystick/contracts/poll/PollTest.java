@@ -1,0 +1,14 @@
+package org.tallystick.contracts.poll;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
+
+class PollTest {
+    @Test
+    void aNodeAcceptsItsCode() {
+        assertThat(LoadedCode.load(CodePackager.of(new Poll())).id()).isEqualTo(new Poll().id());
+    }
+}
