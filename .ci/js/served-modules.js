@@ -6,14 +6,18 @@ const KIT_FILES = new URL(
   '../../p2p/application/src/main/resources/org/tallystick/application/pages/kit/',
   import.meta.url,
 );
-const ALIASES = { '#gateway/': GATEWAY_FILES, '#kit/': KIT_FILES };
+const BALLOT_FILES = new URL(
+  '../../ledger-core/ballot/src/main/resources/org/tallystick/ballot/pages/ballot/',
+  import.meta.url,
+);
+const ALIASES = { '#gateway/': GATEWAY_FILES, '#kit/': KIT_FILES, '#ballot/': BALLOT_FILES };
 
 /** A file of a page: of the gateway, the kit or an application. */
 const PAGE_FILE = /\/src\/(main|test)\/resources\//;
 
 /**
- * Finds the files of the gateway and the kit under their aliases, and where they are served: the kit's in `kit/` among
- * an application's pages, and the gateway's one folder above them.
+ * Finds the files of the gateway, the kit and the ballots under their aliases, and where they are served: in `kit/` and
+ * `ballot/` among an application's pages, and the gateway's one folder above them.
  * @type {import('node:module').ResolveHook}
  */
 export function resolve(specifier, context, nextResolve) {
@@ -25,7 +29,8 @@ export function resolve(specifier, context, nextResolve) {
   const { parentURL = '' } = context;
   if (specifier.startsWith('.') && PAGE_FILE.test(parentURL) && !existsSync(new URL(specifier, parentURL))) {
     const path = specifier.replace(/^(\.\.?\/)+/, '');
-    const served = path.startsWith('kit/') ? new URL(`../${path}`, KIT_FILES) : new URL(path, GATEWAY_FILES);
+    const folder = [KIT_FILES, BALLOT_FILES].find(({ href }) => href.endsWith(`/${path.split('/')[0]}/`));
+    const served = folder ? new URL(`../${path}`, folder) : new URL(path, GATEWAY_FILES);
     return nextResolve(served.href, context);
   }
   return nextResolve(specifier, context);

@@ -1,6 +1,7 @@
 // Ed25519 (RFC 8032) on BigInt, for browsers whose Web Crypto lacks it. Web Crypto still computes SHA-512.
 // Verification follows the ledger's rule in docs/reference/crypto.md. Signing does the same steps for every secret,
 // but BigInt takes no constant time, so keys.js uses this only where there is no choice.
+// The arithmetic of the curve is exported for the group of secret ballots.
 import { fromHex, join, toHex } from './bytes.js';
 
 /** @import { ByteParts } from './bytes.js' */
@@ -8,21 +9,21 @@ import { fromHex, join, toHex } from './bytes.js';
 /** @typedef {{x: bigint, y: bigint, z: bigint, t: bigint}} Point in extended coordinates (RFC 8032, 5.1.4) */
 
 const SIZE = 32;
-const SIGN_BIT = 255n;
-const FIELD = 2n ** 255n - 19n;
-const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
+export const SIGN_BIT = 255n;
+export const FIELD = 2n ** 255n - 19n;
+export const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
 const COFACTOR_DOUBLINGS = 3;
 const CURVE_D = 37095705934669439343138083508754565189542113879843219016388785533085940283555n;
 const ROOT_OF_MINUS_ONE = 19681161376707505956807079304988542015446066515923890162744021073123829784752n;
 
-const IDENTITY = affine(0n, 1n);
-const BASE = affine(
+export const IDENTITY = affine(0n, 1n);
+export const BASE = affine(
   15112221349535400772501151409588531511454012693041857206046113283949847762202n,
   46316835694926478169428394003475163141307993866256225615783033603165251855960n,
 );
 
 /** @param {bigint} value */
-function reduce(value) {
+export function reduce(value) {
   const rest = value % FIELD;
   return rest < 0n ? rest + FIELD : rest;
 }
@@ -31,7 +32,7 @@ function reduce(value) {
  * @param {bigint} base
  * @param {bigint} exponent
  */
-function power(base, exponent) {
+export function power(base, exponent) {
   let result = 1n;
   for (const bit of exponent.toString(2)) {
     result = reduce(result * result * (bit === '1' ? base : 1n));
@@ -54,7 +55,7 @@ function affine(x, y) {
  * @param {Point} second
  * @returns {Point}
  */
-function add(first, second) {
+export function add(first, second) {
   const a = reduce((first.y - first.x) * (second.y - second.x));
   const b = reduce((first.y + first.x) * (second.y + second.x));
   const c = reduce(2n * CURVE_D * first.t * second.t);
@@ -108,7 +109,7 @@ function encodePoint({ x, y, z }) {
  * @param {Uint8Array} bytes
  * @returns {Point | undefined} undefined unless the bytes are the canonical encoding of a point
  */
-function decodePoint(bytes) {
+export function decodePoint(bytes) {
   const number = toNumber(bytes);
   const sign = number >> SIGN_BIT;
   const y = number - (sign << SIGN_BIT);

@@ -1,0 +1,87 @@
+// The election of Belenios: the questions and the key of a poll. docs/reference/ballots.md has the formats.
+import { fromHex, fromUtf8, sha256, utf8 } from '../../js/client/bytes.js';
+import { check } from '../../js/client/errors.js';
+import { Element } from './group.js';
+
+/**
+ * @typedef {object} Question
+ * @property {string} question
+ * @property {string[]} answers
+ * @property {number} min the fewest answers of a vote that is not blank
+ * @property {number} max
+ * @property {boolean} [blank] whether a blank vote is allowed; it is then the first choice of a ballot and a tally
+ */
+
+/**
+ * @typedef {object} Election
+ * @property {string} uuid
+ * @property {string} name
+ * @property {string} description
+ * @property {Question[]} questions
+ * @property {Element} key
+ * @property {string} fingerprint of the bytes as they are stored
+ */
+
+const VERSION = 1;
+const GROUP = 'Ed25519';
+const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,}$/;
+
+/**
+ * The hash that Belenios shows to people: SHA-256 in Base64 without padding.
+ * @param {Uint8Array | string} content
+ */
+export async function compactHash(content) {
+  const hash = fromHex(await sha256(typeof content === 'string' ? utf8(content) : content));
+  return btoa(String.fromCharCode(...hash)).replace('=', '');
+}
+
+/**
+ * The number of ciphertexts in an answer to a question.
+ * @param {Question} question
+ */
+export function choiceCount({ answers, blank }) {
+  return answers.length + (blank ? 1 : 0);
+}
+
+/** @param {any} question */
+function checkQuestion(question) {
+  check(question?.type === undefined, `questions of the type ${question?.type} are not supported`, 'UNSUPPORTED');
+  const { question: text, answers, min, max, blank = false } = question ?? {};
+  const hasTexts = Array.isArray(answers) && [text, ...answers].every((item) => typeof item === 'string');
+  check(hasTexts && answers.length > 0 && typeof blank === 'boolean', 'a question is malformed');
+  const hasRange = Number.isInteger(min) && Number.isInteger(max) && min >= 0 && min <= max && max <= answers.length;
+  check(hasRange, 'the least and most choices of a question do not fit its answers');
+}
+
+/**
+ * @param {Uint8Array} bytes as they are stored
+ * @returns {Promise<Election>}
+ * @throws {LedgerError} UNSUPPORTED for another version, group or kind of question; MALFORMED; POINT; ELECTION_KEY
+ */
+export async function readElection(bytes) {
+  const { version, group, uuid, name, description, questions, public_key: encodedKey } = parseObject(bytes);
+  check(version === VERSION, `version ${version} of the protocol is not supported`, 'UNSUPPORTED');
+  check(group === GROUP, `the group ${group} is not supported`, 'UNSUPPORTED');
+  const hasTexts = [uuid, name, description].every((text) => typeof text === 'string') && UUID.test(uuid);
+  check(hasTexts && Array.isArray(questions) && questions.length > 0, 'the election is malformed');
+  questions.forEach(checkQuestion);
+  const key = Element.decode(encodedKey).withTable();
+  check(!key.isIdentity, 'the key of the election is the identity', 'ELECTION_KEY');
+  return { uuid, name, description, questions, key, fingerprint: await compactHash(bytes) };
+}
+
+/**
+ * @param {Uint8Array | string} json
+ * @returns {Record<string, any>}
+ * @throws {LedgerError} MALFORMED unless it is an object
+ */
+export function parseObject(json) {
+  let value;
+  try {
+    value = JSON.parse(typeof json === 'string' ? json : fromUtf8(json));
+  } catch {
+    value = undefined;
+  }
+  check(value?.constructor === Object, 'a message is not a JSON object');
+  return value;
+}

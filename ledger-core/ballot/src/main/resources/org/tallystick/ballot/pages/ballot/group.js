@@ -1,0 +1,246 @@
+// The subgroup of prime order of edwards25519, written additively, with the encodings of Belenios. Scalars are BigInts.
+// BigInt takes no constant time: this is for voters and verifiers, and never for a trustee's lasting secret.
+import { fromHex, sha256, toHex, utf8 } from '../../js/client/bytes.js';
+import * as curve from '../../js/client/ed25519.js';
+import { check } from '../../js/client/errors.js';
+
+/** @import { Point } from '../../js/client/ed25519.js' */
+
+const { FIELD, SIGN_BIT, add, reduce } = curve;
+
+/** The number of elements of the group. */
+export const ORDER = curve.GROUP_ORDER;
+
+/** A scalar is read as this many hexadecimal digits. */
+const DIGITS = 64;
+const RADIX = 16;
+const DOUBLINGS_A_DIGIT = 4;
+
+const ENCODED_ELEMENT = /^[0-9a-f]{64}$/;
+const DECIMAL_SCALAR = /^(0|[1-9]\d{0,75})$/;
+
+/** Twice the size of a scalar, so that the remainder has no measurable bias. */
+const RANDOM_BYTES = 64;
+
+/** @param {bigint} number below 2^256 */
+export function toPaddedHex(number) {
+  return number.toString(RADIX).padStart(DIGITS, '0');
+}
+
+/** @param {bigint} number */
+export function mod(number) {
+  return ((number % ORDER) + ORDER) % ORDER;
+}
+
+/** @param {bigint} scalar not zero */
+export function invert(scalar) {
+  let result = 1n;
+  for (const bit of (ORDER - 2n).toString(2)) {
+    result = mod(result * result * (bit === '1' ? scalar : 1n));
+  }
+  return result;
+}
+
+/**
+ * @param {unknown} text
+ * @returns {bigint}
+ * @throws {LedgerError} SCALAR unless it is the one decimal form of a number below the order
+ */
+export function parseScalar(text) {
+  const isCanonical = typeof text === 'string' && DECIMAL_SCALAR.test(text) && BigInt(text) < ORDER;
+  check(isCanonical, 'a scalar is not a decimal number below the order of the group', 'SCALAR');
+  return BigInt(text);
+}
+
+/** @param {string} text */
+export async function hashToScalar(text) {
+  return mod(BigInt(`0x${await sha256(utf8(text))}`));
+}
+
+export function randomScalar() {
+  return mod(BigInt(`0x${toHex(crypto.getRandomValues(new Uint8Array(RANDOM_BYTES)))}`));
+}
+
+/**
+ * The letters are those of RFC 8032, 5.1.4.
+ * @param {Point} point
+ * @returns {Point}
+ */
+function double({ x, y, z }) {
+  const [a, b] = [reduce(x * x), reduce(y * y)];
+  const [h, g] = [a + b, a - b];
+  const [e, f] = [reduce(h - (x + y) ** 2n), reduce(2n * z * z + g)];
+  return { x: reduce(e * f), y: reduce(g * h), z: reduce(f * g), t: reduce(e * h) };
+}
+
+/** @param {bigint} scalar its digits come with the least significant first */
+function digitsOf(scalar) {
+  return Array.from(toPaddedHex(scalar), (digit) => parseInt(digit, RADIX)).reverse();
+}
+
+/**
+ * @param {Point} point
+ * @returns {Point[]} its multiples by 1, 16, 256 and so on
+ */
+function powersOf(point) {
+  const powers = [point];
+  while (powers.length < DIGITS) {
+    let next = powers[powers.length - 1];
+    for (let doublings = 0; doublings < DOUBLINGS_A_DIGIT; doublings++) {
+      next = double(next);
+    }
+    powers.push(next);
+  }
+  return powers;
+}
+
+/**
+ * Yao's method: the powers with a digit of at least d are summed, for each d, and these sums are added.
+ * @param {Point[]} powers
+ * @param {bigint} scalar below 2^256
+ */
+function multiplyPowers(powers, scalar) {
+  const digits = digitsOf(scalar);
+  let [atLeast, total] = [curve.IDENTITY, curve.IDENTITY];
+  for (let digit = RADIX - 1; digit > 0; digit--) {
+    atLeast = powers.filter((_, place) => digits[place] === digit).reduce(add, atLeast);
+    total = add(total, atLeast);
+  }
+  return total;
+}
+
+/**
+ * @param {Point} point
+ * @returns {Point}
+ */
+function negate({ x, y, z, t }) {
+  return { x: reduce(-x), y, z, t: reduce(-t) };
+}
+
+/**
+ * Each entry is one power too large, and `start` takes all of these back. So no entry is the identity, whose small
+ * coordinates would make a digit 0 quicker than the others.
+ * @param {Point[]} powers
+ * @returns {{start: Point, places: Point[][]}} `places` has an entry for each place and digit of a scalar
+ */
+function tableOf(powers) {
+  const places = powers.map((power) => {
+    const multiples = [power];
+    while (multiples.length < RADIX) {
+      multiples.push(add(multiples[multiples.length - 1], power));
+    }
+    return multiples;
+  });
+  return { start: negate(powers.reduce(add)), places };
+}
+
+/** @param {Point} point */
+function isIdentity({ x, y, z }) {
+  return x === 0n && y === z;
+}
+
+/** An element of the group. It remembers its doublings (12 kB), so keep the encodings of a long list instead. */
+export class Element {
+  #point;
+  #wantsTable;
+
+  /** @type {Point[] | undefined} */
+  #powers;
+
+  /** @type {ReturnType<typeof tableOf> | undefined} */
+  #table;
+
+  /**
+   * Only for this module: other code gets elements from `decode`, the constants and the operations.
+   * @param {Point} point
+   * @param {boolean} [wantsTable]
+   */
+  constructor(point, wantsTable = false) {
+    this.#point = point;
+    this.#wantsTable = wantsTable;
+  }
+
+  /**
+   * @param {unknown} text 64 lower-case hexadecimal digits, big-endian
+   * @returns {Element} possibly the identity
+   * @throws {LedgerError} POINT unless it is the canonical encoding of a point of the subgroup
+   */
+  static decode(text) {
+    const point = typeof text === 'string' && ENCODED_ELEMENT.test(text) && curve.decodePoint(fromHex(text).reverse());
+    check(point, 'an element is not the encoding of a point of the curve', 'POINT');
+    const element = new Element(point);
+    check(isIdentity(element.#multiply(ORDER)), 'an element has a part of small order', 'POINT');
+    return element;
+  }
+
+  /**
+   * Encodes with one inversion for all.
+   * @param {Element[]} elements
+   * @returns {string[]}
+   */
+  static encodeAll(elements) {
+    const products = [1n];
+    elements.forEach((element, index) => products.push(reduce(products[index] * element.#point.z)));
+    let inverseOfProduct = curve.power(products[elements.length], FIELD - 2n);
+    const encodings = [];
+    for (let index = elements.length - 1; index >= 0; index--) {
+      const { x, y, z } = elements[index].#point;
+      const inverse = reduce(inverseOfProduct * products[index]);
+      inverseOfProduct = reduce(inverseOfProduct * z);
+      encodings.push(toPaddedHex(reduce(y * inverse) | ((reduce(x * inverse) & 1n) << SIGN_BIT)));
+    }
+    return encodings.reverse();
+  }
+
+  encode() {
+    return Element.encodeAll([this])[0];
+  }
+
+  get isIdentity() {
+    return isIdentity(this.#point);
+  }
+
+  /** @param {Element} other */
+  equals(other) {
+    return this.minus(other).isIdentity;
+  }
+
+  /** @param {Element} other */
+  plus(other) {
+    return new Element(add(this.#point, other.#point));
+  }
+
+  /** @param {Element} other */
+  minus(other) {
+    return new Element(add(this.#point, negate(other.#point)));
+  }
+
+  /** @param {bigint} scalar any integer */
+  times(scalar) {
+    return new Element(this.#multiply(mod(scalar)));
+  }
+
+  /** The same element, for many multiplications. Each is then one addition for each digit, whatever the scalar. */
+  withTable() {
+    return new Element(this.#point, true);
+  }
+
+  /** @param {bigint} scalar */
+  #multiply(scalar) {
+    this.#powers ??= powersOf(this.#point);
+    if (!this.#wantsTable) {
+      return multiplyPowers(this.#powers, scalar);
+    }
+    this.#table ??= tableOf(this.#powers);
+    const { start, places } = this.#table;
+    return digitsOf(scalar).reduce((sum, digit, place) => add(sum, places[place][digit]), start);
+  }
+}
+
+export const IDENTITY = new Element(curve.IDENTITY);
+export const GENERATOR = new Element(curve.BASE, true);
+
+/** @param {Element[]} elements */
+export function sumOf(elements) {
+  return elements.reduce((sum, element) => sum.plus(element), IDENTITY);
+}
