@@ -36,15 +36,26 @@ public final class Pages {
      * @throws UncheckedIOException if the folder cannot be read
      */
     public static Map<String, URL> beside(URL file) {
-        if (file == null) {
-            throw new IllegalArgumentException("the application's page file is not among its resources");
-        }
         Map<String, URL> files = new HashMap<>(ofKit());
         files.putAll(filesBeside(file));
         return Map.copyOf(files);
     }
 
+    /**
+     * The files that {@link #beside} finds, without the kit's, under a folder of their own: for the modules of a library.
+     *
+     * @param folder such as {@code ballot}
+     */
+    public static Map<String, URL> under(String folder, URL file) {
+        Map<String, URL> files = new HashMap<>();
+        filesBeside(file).forEach((name, address) -> files.put(folder + "/" + name, address));
+        return Map.copyOf(files);
+    }
+
     private static Map<String, URL> filesBeside(URL file) {
+        if (file == null) {
+            throw new IllegalArgumentException("the application's page file is not among its resources");
+        }
         try {
             List<String> names = file.getProtocol().equals("jar")
                     ? namesInJar((JarURLConnection) file.openConnection())

@@ -1,12 +1,19 @@
 package org.tallystick.examples.municipality.vote;
 
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Pages;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.check.CheckPart;
 
-/** The page on which a resident votes. */
+/** The page on which a resident votes. It has no operation: it talks only to relays, so the service learns nothing of a voter. */
 public final class VotePart {
+    private static final String PROTOCOL_MODULE = "/org/tallystick/ballot/pages/ballot/group.js";
+
     private VotePart() {}
 
-    /** Registers what this package adds. */
-    public static void install(Organisation organisation, Definition application) {}
+    /** Serves the JavaScript of the protocol, and the library with which a browser reads a letter's QR code by itself. */
+    public static void install(Organisation organisation, Definition application) {
+        application.files(Pages.under("ballot", VotePart.class.getResource(PROTOCOL_MODULE)));
+        CheckPart.install(organisation, application);
+    }
 }

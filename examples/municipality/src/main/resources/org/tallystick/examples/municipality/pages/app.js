@@ -24,7 +24,6 @@ startApplication({
     notary: () => import('./notary/role.js'),
     advice: () => import('./advice/role.js'),
     polls: () => import('./polls/role.js'),
-    vote: () => import('./vote/role.js'),
     results: () => import('./results/role.js'),
   },
   load: loadTown,

@@ -27,12 +27,19 @@ const GROUP = 'Ed25519';
 const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,}$/;
 
 /**
- * The hash that Belenios shows to people: SHA-256 in Base64 without padding.
+ * A hash as Belenios shows it to people: in Base64 without padding.
+ * @param {string} hash in hexadecimal
+ */
+export function toCompact(hash) {
+  return btoa(String.fromCharCode(...fromHex(hash))).replace('=', '');
+}
+
+/**
+ * The SHA-256 hash of some content, as `toCompact` writes it.
  * @param {Uint8Array | string} content
  */
 export async function compactHash(content) {
-  const hash = fromHex(await sha256(typeof content === 'string' ? utf8(content) : content));
-  return btoa(String.fromCharCode(...hash)).replace('=', '');
+  return toCompact(await sha256(typeof content === 'string' ? utf8(content) : content));
 }
 
 /**

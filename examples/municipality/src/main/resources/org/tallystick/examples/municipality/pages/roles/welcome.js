@@ -31,7 +31,7 @@ function papersEntries() {
 }
 
 function pollsEntries() {
-  const vote = linkButton('vote', t('welcome.vote'), { primary: true });
+  const vote = el('a.go.primary', { href: 'vote.html' }, t('welcome.vote'));
   const buttons = row(vote, linkButton('results', t('welcome.results')));
   return card(t('welcome.polls'), buttons, el('p', link('polls', t('welcome.pollsOffice'))));
 }

@@ -1,5 +1,26 @@
-import { defineTexts } from '../kit/kit.js';
+// The voter's page keeps nothing, so it changes its language without the storage and the reload of other pages.
+import { language } from '../../words.js';
+import { defineTexts } from '../kit/language.js';
 import en from './en.js';
 import nl from './nl.js';
 
-export const t = defineTexts({ en, nl });
+const texts = defineTexts({ en, nl });
+
+let shown = language;
+
+/** @type {ReturnType<typeof texts.in>} */
+export const t = (key, values) => texts.in(shown)(key, values);
+
+/** The language of `t`. */
+export function shownLanguage() {
+  return shown;
+}
+
+/** The language that `switchLanguage` goes to. */
+export function otherLanguage() {
+  return shown === 'nl' ? 'en' : 'nl';
+}
+
+export function switchLanguage() {
+  shown = otherLanguage();
+}

@@ -1,0 +1,31 @@
+// What a poll promises, and what it does not. Voter, officer and public read the same words.
+import { el } from '../../js/page/elements.js';
+import { t } from './texts.js';
+
+const PROMISED = /** @type {const} */ (['secret', 'counted', 'right']);
+const NOT_PROMISED = /** @type {const} */ (['pressure', 'device', 'registrar', 'forEver', 'few']);
+
+/**
+ * Two lists under headings of the third level, for a card or a disclosure.
+ * @param {{trustees: unknown[], threshold: number, minTurnout: number}} [terms] of a poll, whose figures are then named
+ * @returns {HTMLElement}
+ */
+export function promises(terms) {
+  const promised = PROMISED.map((key) => el('li', el('b', t(`promised.${key}`)), ' ', t(`promised.${key}.why`)));
+  const limits = NOT_PROMISED.map((key) => el('li', el('b', t(`limit.${key}`)), ' ', t(`limit.${key}.why`)));
+  const figures = terms && { count: terms.trustees.length, threshold: terms.threshold, least: terms.minTurnout };
+  return el(
+    'div.promises',
+    el('h3', t('promises.promised')),
+    el('ul', promised),
+    figures && el('p', t('promises.figures', figures)),
+    el('h3', t('promises.notPromised')),
+    el('ul', limits),
+    el('p', t('promises.noElection')),
+  );
+}
+
+/** The heading that fits above `promises`. */
+export function promisesTitle() {
+  return t('promises.title');
+}

@@ -1,0 +1,275 @@
+// What a page asks of the relays of a ledger. It believes only proofs, so a relay can withhold, but never deceive.
+import { connect } from '../../js/client/client.js';
+import { pause } from '../../js/client/connection.js';
+import { LedgerError, checkProven } from '../../js/client/errors.js';
+import { fromHex } from '../../js/client/bytes.js';
+import { readElection, toCompact } from './election.js';
+
+/** @import { Client } from '../../js/client/client.js' */
+/** @import { Proof, Trust } from '../../js/client/proofs.js' */
+/** @import { Election } from './election.js' */
+/** @import { SealedBallot } from './maker.js' */
+
+/** @typedef {Proof & {value: any}} ProvenRow its `value` is null if the table has no such row */
+
+/**
+ * The rows `heads`, `terms` and `elections` of docs/reference/poll.md.
+ * @typedef {object} ProvenPoll
+ * @property {any} head
+ * @property {any} terms
+ * @property {Election} [election] absent until it is fixed
+ * @property {Proof} proof of the head
+ */
+
+/** @typedef {{number: number, tracker: string, at: string}} ProvenVote the ballot that counts for a credential */
+
+/**
+ * @typedef {object} Patience
+ * @property {number} answer milliseconds after which a relay counts as silent
+ * @property {number} retry milliseconds between two rounds of sending a ballot
+ */
+
+const CONTRACT = 'poll';
+const PATIENCE = { answer: 12_000, retry: 2_000 };
+const ROUNDS = 3;
+const MAX_RELAYS = 16;
+
+/** Refusals that sending again does not mend. They are a relay's word, so they count only if no relay says otherwise. */
+const LASTING_REFUSALS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
+
+/** @param {ProvenRow} row */
+const exists = (row) => row.value !== null;
+
+/**
+ * @param {ProvenRow} row of a credential
+ * @returns {ProvenVote | undefined}
+ */
+function voteIn({ value }) {
+  return value?.vote ? { ...value.vote, tracker: toCompact(value.vote.tracker) } : undefined;
+}
+
+/** The relays of one ledger. The one that has last given a good answer is asked first. */
+export class Relays {
+  #urls;
+  #options;
+  #patience;
+
+  /** @type {Map<string, Client>} by the URL of their relay */
+  #clients = new Map();
+
+  /**
+   * @param {string[]} urls each ends with `/relay`
+   * @param {Trust & {chainId: string}} trust
+   * @param {Patience} [patience]
+   */
+  constructor(urls, trust, patience = PATIENCE) {
+    this.#urls = [...new Set(urls)].slice(0, MAX_RELAYS);
+    this.#options = trust;
+    this.#patience = patience;
+  }
+
+  /**
+   * One relay and the others that it names.
+   * @param {string | URL} url which ends with `/relay`
+   * @param {Trust & {chainId?: string}} [trust] without a `chainId`, that relay's word is taken for it
+   * @throws {LedgerError} UNREACHABLE
+   */
+  static async around(url, trust = {}) {
+    const [chainId, others] = await Promise.all([
+      trust.chainId ?? ask(`${url}/health/ready`, PATIENCE).then((health) => health.chainId),
+      ask(`${url}/others`, PATIENCE).catch(() => undefined),
+    ]);
+    if (typeof chainId !== 'string') {
+      throw new LedgerError('UNREACHABLE', `${url} names no ledger`);
+    }
+    return new Relays([url, others?.relays ?? []].flat().map(String), { ...trust, chainId });
+  }
+
+  /** The relay that has last given a good answer. */
+  get url() {
+    return this.#urls[0];
+  }
+
+  /**
+   * The ids that any relay lists. They are hints: prove each.
+   * @returns {Promise<string[]>}
+   * @throws {LedgerError} UNREACHABLE
+   */
+  async listPolls() {
+    const lists = await fulfilled(this.#urls.map((url) => ask(`${url}/polls`, this.#patience)));
+    return [...new Set(lists.flatMap(({ polls }) => polls ?? []).map(String))];
+  }
+
+  /**
+   * The latest time that a relay tells, in Unix milliseconds. It is a hint, but better than the clock of a phone.
+   * @throws {LedgerError} UNREACHABLE
+   */
+  async time() {
+    const reports = await fulfilled(this.#urls.map((url) => ask(`${url}/health/ready`, this.#patience)));
+    return Math.max(...reports.map(({ time }) => Date.parse(time) || 0));
+  }
+
+  /**
+   * A relay can give a true proof of an old state. So if the first answer does not suffice, all others are asked.
+   * @param {string} table of the contract `poll`
+   * @param {unknown} key
+   * @param {(row: ProvenRow) => boolean} [suffices] by default, that there is such a row
+   * @returns {Promise<ProvenRow>} one that suffices, or else the newest
+   * @throws {LedgerError} the first relay's problem, such as UNREACHABLE, BAD_PROOF or WRONG_CHAIN, if none has a proof
+   */
+  async proveRow(table, key, suffices = exists) {
+    const [first, ...others] = this.#urls;
+    /** @type {Promise<ProvenRow>[]} */
+    const answers = [];
+    const sufficientAt = async (/** @type {string} */ url) => {
+      const answer = this.#proveAt(url, table, key);
+      answers.push(answer);
+      const row = await answer;
+      checkProven(suffices(row), 'the row may be out of date');
+      return { url, row };
+    };
+    try {
+      const { url, row } = await sufficientAt(first).catch(() => Promise.any(others.map(sufficientAt)));
+      this.#prefer(url);
+      return row;
+    } catch {
+      return (await fulfilled(answers)).reduce((a, b) => (Number(b.height) > Number(a.height) ? b : a));
+    }
+  }
+
+  /**
+   * @param {string} poll its id
+   * @returns {Promise<ProvenPoll | undefined>} undefined if the ledger has no such poll
+   * @throws {LedgerError} as `proveRow` and `readElection` do
+   */
+  async provePoll(poll) {
+    const { value: head, ...proof } = await this.proveRow('heads', poll, ({ value }) => Boolean(value?.lastEvent));
+    if (!head) {
+      return undefined;
+    }
+    const [terms, fixed] = await Promise.all([
+      this.#proveLasting('terms', poll),
+      head.lastEvent && this.#proveLasting('elections', poll),
+    ]);
+    return { head, terms, proof, election: fixed ? await readElection(fromHex(fixed.json)) : undefined };
+  }
+
+  /**
+   * What the ledger has of a credential.
+   * @param {ProvenPoll} poll whose election is fixed
+   * @param {string} credential
+   * @returns {Promise<{isListed: boolean, vote?: ProvenVote}>} not older than the poll's head
+   * @throws {LedgerError} as `proveRow` does
+   */
+  async proveVoter({ head, proof }, credential) {
+    const isCurrent = (/** @type {ProvenRow} */ row) => Number(row.height) >= Number(proof.height);
+    const suffices = (/** @type {ProvenRow} */ row) => voteIn(row) !== undefined || isCurrent(row);
+    const row = await this.proveRow('voters', { poll: head.poll, credential }, suffices);
+    checkProven(suffices(row), 'the row of the credential is older than the head of the poll');
+    return { isListed: exists(row), vote: voteIn(row) };
+  }
+
+  /**
+   * Sends the same bytes to one relay after another, until one proves that the credential has a ballot.
+   * @param {string} poll its id
+   * @param {SealedBallot} ballot
+   * @returns {Promise<ProvenVote>} with another tracker than the ballot's if the credential was used before
+   * @throws {LedgerError} NOT_OPEN_YET, CLOSED or TOO_MANY_TRIES by the word of all relays that answer; or UNCONFIRMED.
+   *   The ballot may still count: call this again with the same one.
+   */
+  async cast(poll, { credential, bytes }) {
+    for (let round = 0; round < ROUNDS; round++) {
+      await pause(round * this.#patience.retry);
+      const answers = new Set();
+      for (const url of this.#urls) {
+        const answer = await ask(`${url}/polls/${poll}/ballots`, this.#patience, bytes).catch(() => undefined);
+        const row = await this.#proveAt(url, 'voters', { poll, credential }).catch(() => undefined);
+        const vote = row && voteIn(row);
+        if (vote) {
+          this.#prefer(url);
+          return vote;
+        }
+        if (answer) {
+          answers.add(answer.reason);
+        }
+      }
+      const [reason] = answers;
+      if (answers.size === 1 && LASTING_REFUSALS.includes(reason)) {
+        throw new LedgerError(reason, 'the relays refuse the ballot');
+      }
+    }
+    throw new LedgerError('UNCONFIRMED', 'no relay proves that the ledger has the ballot');
+  }
+
+  /**
+   * The value of a row that never changes, and that the head shows to exist.
+   * @param {string} table
+   * @param {string} poll
+   */
+  async #proveLasting(table, poll) {
+    const row = await this.proveRow(table, poll);
+    checkProven(exists(row), `the row of ${table} is older than the head of the poll`);
+    return row.value;
+  }
+
+  /**
+   * @param {string} url
+   * @param {string} table
+   * @param {unknown} key
+   * @returns {Promise<ProvenRow>}
+   */
+  #proveAt(url, table, key) {
+    const prove = async () => {
+      const client = this.#clients.get(url) ?? (await connect(url, this.#options));
+      this.#clients.set(url, client);
+      return client.proveRow(CONTRACT, table, key);
+    };
+    return inTime(prove(), url, this.#patience);
+  }
+
+  /** @param {string} url */
+  #prefer(url) {
+    this.#urls = [url, ...this.#urls.filter((other) => other !== url)];
+  }
+}
+
+/**
+ * @template T
+ * @param {Promise<T>[]} promises at least one
+ * @returns {Promise<T[]>} the values of those that succeed; if none does, it fails as the first did
+ */
+async function fulfilled(promises) {
+  const results = await Promise.allSettled(promises);
+  const values = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  return values.length > 0 ? values : [await promises[0]];
+}
+
+/**
+ * @template T
+ * @param {Promise<T>} work
+ * @param {string} url
+ * @param {Patience} patience
+ * @returns {Promise<T>}
+ */
+function inTime(work, url, { answer }) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new LedgerError('UNREACHABLE', `${url} is silent`)), answer);
+    work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+/**
+ * A request that says nothing of its sender. It is a POST if it has a body.
+ * @param {string} url
+ * @param {Patience} patience
+ * @param {Uint8Array<ArrayBuffer>} [body]
+ * @returns {Promise<Record<string, any>>} the JSON of the answer, whatever its status
+ */
+function ask(url, patience, body) {
+  /** @type {RequestInit} */
+  const options = { credentials: 'omit', cache: 'no-store', redirect: 'error', referrerPolicy: 'no-referrer' };
+  const answer = fetch(url, { ...options, method: body ? 'POST' : 'GET', body })
+    .then(async (response) => ({ ...(await response.json()) }))
+    .catch((cause) => Promise.reject(new LedgerError('UNREACHABLE', `${url} does not answer`, { cause })));
+  return inTime(answer, url, patience);
+}
