@@ -38,6 +38,8 @@ class PagesTest {
         assertThat(found.keySet())
                 .filteredOn(name -> !Pages.ofKit().containsKey(name))
                 .containsExactlyInAnyOrder("app.js", "desk/loans/en.js");
+        assertThat(Pages.under("library", file))
+                .containsOnlyKeys("library/app.js", "library/app.css", "library/desk/loans/en.js");
         for (String name : List.of("app.css", "desk/loans/en.js")) {
             URLConnection connection = found.get(name).openConnection();
             connection.setUseCaches(false);

@@ -50,7 +50,10 @@ export function claimsOf({ fingerprint }, credential, { min, max, blank }, parts
   }));
   const sumIsInRange = Array.from({ length: max - min + 1 }, (_, index) => ({ part: sum, value: min + index }));
   if (!blank) {
-    return [...eachIsZeroOrOne, { context: `prove|${answer}|${texts[sum]}`, cases: sumIsInRange, fault: 'OVERALL_PROOF' }];
+    return [
+      ...eachIsZeroOrOne,
+      { context: `prove|${answer}|${texts[sum]}`, cases: sumIsInRange, fault: 'OVERALL_PROOF' },
+    ];
   }
   return [
     ...eachIsZeroOrOne,

@@ -49,7 +49,8 @@ function answerFields({ answers, min, max, blank, costs }, id, ticked) {
     const cost = costs && el('small', t('ballot.cost', { cost: costs[place] }));
     return el('label', inputs[firstAnswer + place], el('span', answer, cost));
   });
-  const blankLabel = blank && el('label', inputs[0], el('span', t('ballot.blank'), el('small', t('ballot.blankMeans'))));
+  const blankLabel =
+    blank && el('label', inputs[0], el('span', t('ballot.blank'), el('small', t('ballot.blankMeans'))));
   return { inputs, labels: [...labels, blankLabel], isMultiple: type === 'checkbox' };
 }
 

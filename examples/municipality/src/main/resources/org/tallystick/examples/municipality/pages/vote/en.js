@@ -21,29 +21,29 @@ export default {
     'With fewer than {least:number} votes, nothing is counted.',
   'promises.noElection': 'So this is a way to hold a local poll. It is not fit for a statutory election.',
   'promised.secret': 'A vote is secret.',
-  'promised.secret.why':
+  'promisedWhy.secret':
     'The voter’s own device locks it. Several organisations share the key, and together they open only the totals. ' +
     'The municipality cannot read a vote on its own.',
   'promised.counted': 'A voter can check that the vote counts.',
-  'promised.counted.why': 'The code in the letter shows that, also after the poll. It does not show the choice.',
+  'promisedWhy.counted': 'The code in the letter shows that, also after the poll. It does not show the choice.',
   'promised.right': 'Everybody can check the result.',
-  'promised.right.why': 'All locked votes are public, with proof that the result is their sum, one for each code.',
+  'promisedWhy.right': 'All locked votes are public, with proof that the result is their sum, one for each code.',
   'limit.pressure': 'Voting without pressure.',
-  'limit.pressure.why':
+  'limitWhy.pressure':
     'Any person who has the letter can vote with it. A voter can be watched, or can sell the letter or a proof of ' +
     'the choice. The first vote is final.',
   'limit.device': 'A safe device and page.',
-  'limit.device.why':
+  'limitWhy.device':
     'A phone or computer with bad software can read or change a vote. So can the organisation that serves the page.',
   'limit.registrar': 'Honest handling of the letters.',
-  'limit.registrar.why':
+  'limitWhy.registrar':
     'The municipality and its printer know the codes. They could vote for people who stay away, or make extra codes. ' +
     'A voter would then see “already used”. Until its list is destroyed at the close, the municipality could also ' +
     'find out who has voted.',
   'limit.forEver': 'Secrecy for ever.',
-  'limit.forEver.why':
+  'limitWhy.forEver':
     'The locked votes stay public. If enough organisations keep their part of the key and conspire, they can open ' +
     'them; a future quantum computer could too. Then the only protection is that the list of names is destroyed.',
   'limit.few': 'Secrecy if few people vote, or all choose the same.',
-  'limit.few.why': 'The result then shows what a voter chose. The time at which each code was used is public.',
+  'limitWhy.few': 'The result then shows what a voter chose. The time at which each code was used is public.',
 };

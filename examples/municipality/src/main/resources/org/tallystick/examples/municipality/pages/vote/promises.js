@@ -11,8 +11,8 @@ const NOT_PROMISED = /** @type {const} */ (['pressure', 'device', 'registrar', '
  * @returns {HTMLElement}
  */
 export function promises(terms) {
-  const promised = PROMISED.map((key) => el('li', el('b', t(`promised.${key}`)), ' ', t(`promised.${key}.why`)));
-  const limits = NOT_PROMISED.map((key) => el('li', el('b', t(`limit.${key}`)), ' ', t(`limit.${key}.why`)));
+  const promised = PROMISED.map((key) => el('li', el('b', t(`promised.${key}`)), ' ', t(`promisedWhy.${key}`)));
+  const limits = NOT_PROMISED.map((key) => el('li', el('b', t(`limit.${key}`)), ' ', t(`limitWhy.${key}`)));
   const figures = terms && { count: terms.trustees.length, threshold: terms.threshold, least: terms.minTurnout };
   return el(
     'div.promises',
