@@ -9,6 +9,9 @@ module org.tallystick.contracts {
     exports org.tallystick.contracts.entitlement;
     exports org.tallystick.contracts.notary;
     exports org.tallystick.contracts.poll;
+    exports org.tallystick.contracts.poll.internal to
+            org.tallystick.ballot,
+            org.tallystick.node;
 
     opens org.tallystick.contracts.anchors to
             org.tallystick.core,

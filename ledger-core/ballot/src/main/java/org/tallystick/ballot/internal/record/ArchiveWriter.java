@@ -1,0 +1,34 @@
+package org.tallystick.ballot.internal.record;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.model.Bytes;
+
+/** Streams a Belenios archive. It has no end blocks, so there is nothing to finish. The caller closes the stream. */
+public final class ArchiveWriter {
+    static final String HEADER_NAME = "BELENIOS";
+
+    private final OutputStream out;
+    private final long seconds;
+
+    /** Writes the archive's header, with the time at which the poll began. */
+    public ArchiveWriter(OutputStream out, Instant began) throws IOException {
+        this.out = out;
+        this.seconds = began.getEpochSecond();
+        write(HEADER_NAME, Bytes.utf8("{\"version\":" + RecordJson.VERSION + ",\"timestamp\":\"" + seconds + "\"}"));
+    }
+
+    /** Appends a file. */
+    public void write(ArchiveEntry entry) throws IOException {
+        write(entry.name(), entry.content());
+    }
+
+    private void write(String name, Bytes content) throws IOException {
+        TarHeader header = new TarHeader(name, content.size(), seconds);
+        out.write(header.toBlock());
+        out.write(content.toArray());
+        out.write(new byte[header.padding()]);
+    }
+}

@@ -1,0 +1,24 @@
+package org.tallystick.contracts.poll;
+
+import java.util.List;
+
+/**
+ * A question of a poll, on which a voter selects from {@code min} to {@code max} of the options.
+ *
+ * @param text what is asked
+ * @param options what can be selected
+ * @param min the fewest options that a vote which is not blank selects
+ * @param max the most options that a vote selects
+ * @param blank whether a voter may vote blank. Ballots and counts then have that choice first, before the options
+ */
+public record Question(String text, List<String> options, int min, int max, boolean blank) {
+    /** Copies the options. The contract checks the bounds when a poll is proposed. */
+    public Question {
+        options = List.copyOf(options);
+    }
+
+    /** How many counts the question has: one for each option, and one for blank votes if they are allowed. */
+    public int choices() {
+        return options.size() + (blank ? 1 : 0);
+    }
+}

@@ -1,0 +1,29 @@
+package org.tallystick.contracts.poll.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
+import org.tallystick.contracts.poll.Question;
+import org.tallystick.model.Bytes;
+
+/** The running sum of ballots, in binary: alpha and beta of each choice. {@link RecordJson#tally} writes it. */
+public final class EncryptedTally {
+    private EncryptedTally() {}
+
+    /** The tally of no ballots. */
+    public static Bytes empty(Group group, List<Question> questions) {
+        Bytes identity = group.encode(group.identity());
+        List<Bytes> words = new ArrayList<>();
+        int count = 2 * Election.choices(questions);
+        for (int i = 0; i < count; i++) {
+            words.add(identity);
+        }
+        return Words.join(words);
+    }
+
+    /** A tally with the ciphertexts of one more ballot, as {@link BallotBox#check} gives them. */
+    public static Bytes plus(Group group, Bytes tally, List<Element> ciphertexts) {
+        return Words.join(group.accumulate(Words.split(tally), ciphertexts));
+    }
+}

@@ -1,0 +1,61 @@
+package org.tallystick.contracts.poll.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
+import org.tallystick.contract.group.Group.Scalar;
+import org.tallystick.model.Bytes;
+
+/** The specification's {@code proof}: two words. Signatures, and each branch of a disjunction, have this form. */
+public record SigmaProof(Scalar challenge, Scalar response) {
+    /** The words of a proof. */
+    public static final int WORDS = 2;
+
+    /** Reads the proof that begins at a word; empty if a scalar is not canonical. */
+    public static Optional<SigmaProof> read(Group group, Bytes message, int first) {
+        Optional<Scalar> response = group.scalar(Words.at(message, first + 1));
+        return group.scalar(Words.at(message, first))
+                .flatMap(challenge -> response.map(present -> new SigmaProof(challenge, present)));
+    }
+
+    /** Reads consecutive proofs; empty if a scalar is not canonical. */
+    public static Optional<List<SigmaProof>> read(Group group, Bytes message, int first, int count) {
+        List<SigmaProof> proofs = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Optional<SigmaProof> proof = read(group, message, first + i * WORDS);
+            if (proof.isEmpty()) {
+                return Optional.empty();
+            }
+            proofs.add(proof.orElseThrow());
+        }
+        return Optional.of(proofs);
+    }
+
+    /** The challenge of a proof: the hash of a text that ends with the encoded commitments. */
+    public static Scalar challenge(Group group, String prefix, List<Bytes> commitments) {
+        return group.reduce(RecordJson.hash(prefix + Words.text(commitments)).toBytes());
+    }
+
+    /** Whether this proves knowledge of the private key, bound to a text: Schnorr's proof, and so a signature of the text. */
+    public boolean signs(Group group, Element key, String prefix) {
+        Element commitment = group.combine(group.generator(), response, key, challenge);
+        return challenge.equals(challenge(group, prefix, List.of(group.encode(commitment))));
+    }
+
+    /** The two words. */
+    public Bytes toBytes() {
+        return Words.join(List.of(challenge.toBytes(), response.toBytes()));
+    }
+
+    /** The JSON. */
+    public String json(Group group) {
+        return "{\"challenge\":\"" + group.decimal(challenge) + "\",\"response\":\"" + group.decimal(response) + "\"}";
+    }
+
+    /** The JSON of a list of proofs. */
+    public static String json(Group group, List<SigmaProof> proofs) {
+        return RecordJson.array(proofs.stream().map(proof -> proof.json(group)).toList());
+    }
+}
