@@ -82,7 +82,7 @@ public final class Group {
 
         @Override
         public int hashCode() {
-            return unmetered().encode(this).hashCode();
+            return (int) unmetered().encode(this).littleEndianAt(0);
         }
 
         /** The encoding in hexadecimal. Not for contracts, which pay for {@link Group#encode(Element)}. */
@@ -117,7 +117,7 @@ public final class Group {
 
         @Override
         public int hashCode() {
-            return value.hashCode();
+            return value.intValue();
         }
 
         /** The decimal digits. Not for contracts, which pay for {@link Group#decimal}. */

@@ -18,8 +18,9 @@ import org.tallystick.model.Bytes;
  * small, so it is exact in 64 bits however the words that it is made of overflow. The rest stays in its place, and h goes to
  * the next. In a product, h comes from floating-point arithmetic, which a processor does beside its multiplications of
  * integers. A column is at most 77 * 2^106, and six roundings follow each other, so h is off by less than 2^11; the rest is
- * below 2^62, and so is what is handed on to it. In a square, of which most wait for the one before, that would take longer
- * than it saves: there h is the sum over the products of floor(a b / 2^51), the high word of (2^8 a)(2^5 b).
+ * below 2^62, and so is what is handed on to it. A single square is made likewise. In a chain of squares each waits for the one
+ * before, and that would take longer than it saves: there h is the sum over the products of floor(a b / 2^51), the high word
+ * of (2^8 a)(2^5 b).
  */
 final class FieldElement {
     /** The number of bytes of an encoding. */
@@ -239,7 +240,40 @@ final class FieldElement {
     }
 
     void square(FieldElement a) {
-        square(a, 1);
+        long a0 = a.v0;
+        long a1 = a.v1;
+        long a2 = a.v2;
+        long a3 = a.v3;
+        long a4 = a.v4;
+        long d0 = 2 * a0;
+        long d1 = 2 * a1;
+        long n3 = 19 * a3;
+        long n4 = 19 * a4;
+        long l0 = a0 * a0 + d1 * n4 + 2 * a2 * n3;
+        long l1 = d0 * a1 + 2 * a2 * n4 + a3 * n3;
+        long l2 = d0 * a2 + a1 * a1 + 2 * a3 * n4;
+        long l3 = d0 * a3 + d1 * a2 + a4 * n4;
+        long l4 = d0 * a4 + d1 * a3 + a2 * a2;
+        double x0 = a0;
+        double x1 = a1;
+        double x2 = a2;
+        double x3 = a3;
+        double x4 = a4;
+        long h0 = (long) (PER_LIMB * (x0 * x0 + 38 * (x1 * x4 + x2 * x3)));
+        long h1 = (long) (PER_LIMB * (2 * x0 * x1 + 38 * x2 * x4 + 19 * x3 * x3));
+        long h2 = (long) (PER_LIMB * (2 * x0 * x2 + x1 * x1 + 38 * x3 * x4));
+        long h3 = (long) (PER_LIMB * (2 * (x0 * x3 + x1 * x2) + 19 * x4 * x4));
+        long h4 = (long) (PER_LIMB * (2 * (x0 * x4 + x1 * x3) + x2 * x2));
+        long r0 = l0 - (h0 << BITS) + 19 * h4;
+        long r1 = l1 - (h1 << BITS) + h0;
+        long r2 = l2 - (h2 << BITS) + h1;
+        long r3 = l3 - (h3 << BITS) + h2;
+        long r4 = l4 - (h4 << BITS) + h3;
+        v0 = (r0 & MASK) + 19 * (r4 >> BITS);
+        v1 = (r1 & MASK) + (r0 >> BITS);
+        v2 = (r2 & MASK) + (r1 >> BITS);
+        v3 = (r3 & MASK) + (r2 >> BITS);
+        v4 = (r4 & MASK) + (r3 >> BITS);
     }
 
     /** Squares {@code times} times, at least once. */

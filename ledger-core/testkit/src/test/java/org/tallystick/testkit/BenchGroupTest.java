@@ -1,0 +1,116 @@
+package org.tallystick.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
+import org.tallystick.contract.group.Group.Scalar;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Outcome;
+
+/** Checked and loaded code can use the group, and cannot use it without paying. */
+class BenchGroupTest {
+    private static final Group GROUP = Group.unmetered();
+
+    private final ContractBench bench = new ContractBench(new Schnorr());
+    private final AccountId sender = bench.account("sender");
+
+    /** Verifies proofs of knowledge of a discrete logarithm. */
+    public static final class Schnorr extends RecordContract {
+        public record Prove(Bytes key, Bytes challenge, Bytes response) implements Call<Boolean> {}
+
+        public record Inspect(Bytes encoding, int times) implements Call<Void> {}
+
+        public Schnorr() {
+            super("schnorr", 1);
+            call(Prove.class, Schnorr::prove);
+            act(Inspect.class, Schnorr::inspect);
+        }
+
+        private static boolean prove(Prove proof, CallContext context) {
+            Group group = context.group();
+            Element key = group.element(proof.key()).orElseThrow();
+            Scalar challenge = group.scalar(proof.challenge()).orElseThrow();
+            Scalar response = group.scalar(proof.response()).orElseThrow();
+            Element commitment = group.combine(group.generator(), response, key, challenge);
+            return !key.isIdentity() && challenge.equals(challengeOf(group, key, commitment));
+        }
+
+        static Scalar challengeOf(Group group, Element key, Element commitment) {
+            List<Bytes> encodings = group.encode(List.of(key, commitment));
+            String text = encodings.get(0).toHex() + encodings.get(1).toHex();
+            return group.reduce(Sha256.hash(Bytes.utf8(text)).toBytes());
+        }
+
+        private static void inspect(Inspect call, CallContext context) {
+            for (int i = 0; i < call.times(); i++) {
+                try {
+                    context.group().element(call.encoding());
+                } catch (RuntimeException e) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Tries each way to compute without a price. */
+    public static final class FreeRider extends RecordContract {
+        public record Ride() implements Call<String> {}
+
+        public FreeRider() {
+            super("rider", 1);
+            call(Ride.class, (ride, context) -> {
+                Element element = Group.unmetered().generator();
+                Scalar scalar = Group.metered(null).scalar(1);
+                return element.toString() + scalar.toString() + element.hashCode();
+            });
+        }
+    }
+
+    @Test
+    void aContractVerifiesAProof() throws ContractRevert {
+        Scalar secret = GROUP.scalar(1234);
+        Scalar nonce = GROUP.scalar(5678);
+        Element key = GROUP.multiply(GROUP.generator(), secret);
+        Scalar challenge = Schnorr.challengeOf(GROUP, key, GROUP.multiply(GROUP.generator(), nonce));
+        Scalar response = GROUP.subtract(nonce, GROUP.multiply(secret, challenge));
+
+        assertThat(bench.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), response.toBytes())))
+                .isTrue();
+        assertThat(bench.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), nonce.toBytes())))
+                .isFalse();
+    }
+
+    @Test
+    void theReceiptHasThePrices() throws ContractRevert {
+        bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 0));
+        long without = bench.receipt().resourcesUsed();
+        bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 7));
+
+        assertThat(bench.receipt().resourcesUsed() - without).isEqualTo(7L * Group.DECODE_UNITS);
+    }
+
+    @Test
+    void theLimitEndsACallThatCatchesIt() {
+        assertThatThrownBy(() -> bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, Integer.MAX_VALUE)));
+
+        assertThat(bench.receipt().outcome()).isEqualTo(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+    }
+
+    @Test
+    void codeThatWouldComputeWithoutPayingIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ContractBench(new FreeRider()))
+                .withMessageContainingAll("unmetered", ".metered", "context.group()", "Element", "Scalar", "hashCode");
+    }
+}
