@@ -16,6 +16,7 @@ import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Outcome;
 
 /** Checked and loaded code can use the group, and cannot use it without paying. */
@@ -27,9 +28,13 @@ class BenchGroupTest {
 
     /** Verifies proofs of knowledge of a discrete logarithm. */
     public static final class Schnorr extends RecordContract {
-        public record Prove(Bytes key, Bytes challenge, Bytes response) implements Call<Boolean> {}
+        public record Prove(
+                @MaxBytes(Group.SIZE) Bytes key,
+                @MaxBytes(Group.SIZE) Bytes challenge,
+                @MaxBytes(Group.SIZE) Bytes response)
+                implements Call<Boolean> {}
 
-        public record Inspect(Bytes encoding, int times) implements Call<Void> {}
+        public record Inspect(@MaxBytes(Group.SIZE) Bytes encoding, int times) implements Call<Void> {}
 
         public Schnorr() {
             super("schnorr", 1);
@@ -72,7 +77,8 @@ class BenchGroupTest {
             call(Ride.class, (ride, context) -> {
                 Element element = Group.unmetered().generator();
                 Scalar scalar = Group.metered(null).scalar(1);
-                return element.toString() + scalar.toString() + element.hashCode();
+                String digits = scalar.toString();
+                return digits + element.toString() + element.hashCode();
             });
         }
     }
