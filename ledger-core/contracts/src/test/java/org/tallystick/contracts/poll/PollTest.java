@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.testkit.SchemaWording;
 
 class PollTest {
+    @Test
+    void peopleCanReadAllOfItInEnglishAndDutch() {
+        SchemaWording.check(new Poll(), "en", "nl");
+    }
+
     @Test
     void aNodeAcceptsItsCode() {
         assertThat(LoadedCode.load(CodePackager.of(new Poll())).id()).isEqualTo(new Poll().id());

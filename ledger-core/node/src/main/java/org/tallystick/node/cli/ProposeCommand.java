@@ -17,6 +17,8 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.internal.code.CodePackager;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governor;
@@ -53,6 +55,7 @@ import picocli.CommandLine.Parameters;
             "  mandate [PART]                     what this node's application needs",
             "  anchoring                          what this node needs to make anchors",
             "  notary                             the contract that notarize needs",
+            "  polls                              the contract for secret ballots",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -136,6 +139,11 @@ final class ProposeCommand implements Remote {
         if (words.equals(List.of("anchoring"))) {
             return AnchoringCommand.missingCode(node);
         }
+        if (words.equals(List.of("polls"))) {
+            Poll poll = new Poll();
+            boolean isInForce = node.ledger().state().schemas().containsKey(poll.id().name());
+            return isInForce ? Optional.empty() : Optional.of(CodePackager.of(poll));
+        }
         return words.equals(List.of("notary")) ? NotaryAtNode.missingCode(node) : Optional.empty();
     }
 
@@ -208,7 +216,7 @@ final class ProposeCommand implements Remote {
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
             case "anchoring 0" -> AnchoringCommand.mandate(node);
-            case "notary 0" -> List.of();
+            case "notary 0", "polls 0" -> List.of();
             case "mandate 0" -> MandateParts.whole(mandate(node));
             case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
             // Every change ends the epoch, even one that sets the parameters that are in force.
