@@ -1,38 +1,194 @@
 package org.tallystick.contracts.poll;
 
+import static org.tallystick.contracts.poll.PollChecks.require;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.ListIncomplete;
+import org.tallystick.contracts.poll.PollRecords.Numbered;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.PollId;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TooLate;
+import org.tallystick.contracts.poll.TrusteeRecords.AttemptEnded;
+import org.tallystick.contracts.poll.TrusteeRecords.Awaiting;
+import org.tallystick.contracts.poll.TrusteeRecords.BrokenPromise;
 import org.tallystick.contracts.poll.TrusteeRecords.Certify;
 import org.tallystick.contracts.poll.TrusteeRecords.Commit;
 import org.tallystick.contracts.poll.TrusteeRecords.Complain;
 import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
 import org.tallystick.contracts.poll.TrusteeRecords.Deal;
 import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
+import org.tallystick.contracts.poll.TrusteeRecords.OtherAttempt;
+import org.tallystick.contracts.poll.TrusteeRecords.OtherTerms;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.EncryptedTally;
+import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.contracts.poll.internal.KeyCeremony;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 
-/** The making of the key. */
+/** How the trustees make the key, step by step and all of them, and how a threshold of them then fixes the election. */
 record CeremonyRules(PollTables tables) {
+    /** From the last certificate on. Before it nothing is at stake, so an absent trustee uses up no attempt. */
+    private static final int MINUTES_OF_AN_ATTEMPT = 60;
+
     void certify(Certify call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Terms terms = tables.termsOf(context, call.poll());
+        post(context, head, Step.CERTIFICATE, call.trustee(), call.certificate());
+        require(ceremony(context, terms).isCertificate(call.trustee(), call.certificate()), PollFault.TRUSTEES);
+        if (missing(context, head, terms, Step.CERTIFICATE).isEmpty()) {
+            Instant end = context.timestamp().plus(Duration.ofMinutes(MINUTES_OF_AN_ATTEMPT));
+            tables.put(context, head.in(Phase.CEREMONY, PollClock.until(context, end)));
+        }
     }
 
     void commit(Commit call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        ofAll(context, head, tables.termsOf(context, call.poll()), Step.CERTIFICATE);
+        post(context, head, Step.PROMISE, call.trustee(), call.promise().toBytes());
     }
 
     void deal(Deal call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Terms terms = tables.termsOf(context, call.poll());
+        Bytes promise = ofAll(context, head, terms, Step.PROMISE).get(call.trustee() - 1);
+        tables.post(context, head, Step.POLYNOMIAL, new Message(call.trustee(), call.commitments(), call.shares()));
+        require(Sha256.hash(call.commitments()).toBytes().equals(promise), new BrokenPromise());
+        require(call.shares().size() == terms.trustees().size(), PollFault.MALFORMED);
+        List<Bytes> certificates = tables.bodies(context, head, Step.CERTIFICATE);
+        require(
+                ceremony(context, terms).areCommitments(call.trustee(), certificates, call.commitments()),
+                PollFault.TRUSTEES);
     }
 
     void confirm(Confirm call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Terms terms = tables.termsOf(context, call.poll());
+        List<Bytes> commitments = ofAll(context, head, terms, Step.POLYNOMIAL);
+        post(context, head, Step.VERIFICATION_KEY, call.trustee(), call.verificationKey());
+        Bytes certificate =
+                tables.body(context, head, Step.CERTIFICATE, call.trustee()).orElseThrow();
+        KeyCeremony ceremony = ceremony(context, terms);
+        require(
+                ceremony.isVerificationKey(call.trustee(), certificate, commitments, call.verificationKey()),
+                PollFault.TRUSTEES);
+        if (missing(context, head, terms, Step.VERIFICATION_KEY).isEmpty()) {
+            require(!ceremony.publicKey(commitments).isIdentity(), PollFault.ELECTION_KEY);
+            tables.enter(context, head, Phase.KEYED, terms.closes());
+        }
     }
 
+    /** The contract cannot read a share, so it does not judge. The event names both trustees, for people to see. */
     void complain(Complain call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Step cause = call.against() == call.trustee() ? Step.CERTIFICATE : Step.POLYNOMIAL;
+        require(tables.body(context, head, cause, call.against()).isPresent(), new Awaiting(cause));
+        endAttempt(context, head, Optional.of(call.trustee()), List.of(call.against()));
+    }
+
+    /** Ends an attempt whose time is up, naming the trustees that the first incomplete step waits for. */
+    void timeOut(CallContext context, Head head) throws ContractRevert {
+        Terms terms = tables.termsOf(context, head.poll());
+        List<Integer> silent = List.of();
+        for (Step step : List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
+            silent = silent.isEmpty() ? missing(context, head, terms, step) : silent;
+        }
+        endAttempt(context, head, Optional.empty(), silent);
+    }
+
+    private void endAttempt(CallContext context, Head head, Optional<Integer> complainant, List<Integer> accused)
+            throws ContractRevert {
+        Instant closes = tables.termsOf(context, head.poll()).closes();
+        context.emit(new AttemptEnded(head.poll(), head.attempt(), complainant, accused));
+        if (head.attempt() < Poll.MAX_ATTEMPTS && context.timestamp().isBefore(closes)) {
+            tables.put(context, head.withNextAttempt().in(Phase.CEREMONY, PollClock.until(context, closes)));
+        } else {
+            tables.finish(context, head, Phase.FAILED);
+        }
     }
 
     void endorse(Endorse call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = tables.head(context, call.poll(), Phase.KEYED);
+        Terms terms = tables.termsOf(context, call.poll());
+        requireService(context, call.poll(), call.trustee());
+        require(context.timestamp().isBefore(terms.closes()), new TooLate(terms.closes()));
+        require(head.listed() == terms.credentials().size(), new ListIncomplete(head.listed()));
+        require(call.credentials().equals(terms.credentials().hash()), new OtherTerms());
+        post(context, head, Step.ENDORSEMENT, call.trustee(), call.credentials().toBytes());
+        if (tables.bodies(context, head, Step.ENDORSEMENT).size() == terms.threshold()) {
+            open(context, head, terms);
+        }
+    }
+
+    private void open(CallContext context, Head head, Terms terms) {
+        KeyCeremony ceremony = ceremony(context, terms);
+        List<Bytes> commitments = tables.bodies(context, head, Step.POLYNOMIAL);
+        Bytes key = context.group().encode(ceremony.publicKey(commitments));
+        Bytes election =
+                Bytes.utf8(RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.asked()));
+        String trustees = ceremony.json(
+                tables.bodies(context, head, Step.CERTIFICATE),
+                commitments,
+                tables.bodies(context, head, Step.VERIFICATION_KEY));
+        PollId id = new PollId(head.poll());
+        tables.elections().put(context, id, new FixedElection(RecordJson.VERSION, election, key, context.timestamp()));
+        tables.tallies().put(context, id, EncryptedTally.empty(context.group(), terms.asked()));
+        EventChain chain = EventChain.setup(
+                        Sha256.hash(election),
+                        RecordJson.hash(trustees),
+                        terms.credentials().hash())
+                .chain();
+        tables.enter(context, head.after(chain), Phase.OPEN, terms.closes());
+    }
+
+    /** The head, if the sender may act for a trustee in this attempt now. */
+    private Head turn(CallContext context, String poll, int attempt, int trustee) throws ContractRevert {
+        Head head = tables.head(context, poll, Phase.CEREMONY);
+        requireService(context, poll, trustee);
+        require(attempt == head.attempt(), new OtherAttempt(head.attempt()));
+        return PollClock.inTime(context, head);
+    }
+
+    private void requireService(CallContext context, String poll, int trustee) throws ContractRevert {
+        Optional<Seat> seat = tables.seats().get(context, new Numbered(poll, trustee));
+        require(seat.map(Seat::service).equals(Optional.of(context.sender())), new NotATrustee());
+    }
+
+    private void post(CallContext context, Head head, Step step, int trustee, Bytes body) throws ContractRevert {
+        tables.post(context, head, step, new Message(trustee, body, List.of()));
+    }
+
+    /** What each trustee has sent for a step; reverts until all have. */
+    private List<Bytes> ofAll(CallContext context, Head head, Terms terms, Step step) throws ContractRevert {
+        List<Bytes> bodies = tables.bodies(context, head, step);
+        require(bodies.size() == terms.trustees().size(), new Awaiting(step));
+        return bodies;
+    }
+
+    private List<Integer> missing(CallContext context, Head head, Terms terms, Step step) {
+        List<Integer> missing = new ArrayList<>();
+        for (int trustee = 1; trustee <= terms.trustees().size(); trustee++) {
+            if (tables.body(context, head, step, trustee).isEmpty()) {
+                missing.add(trustee);
+            }
+        }
+        return missing;
+    }
+
+    private static KeyCeremony ceremony(CallContext context, Terms terms) {
+        return new KeyCeremony(context.group(), terms.trustees().size(), terms.threshold());
     }
 }

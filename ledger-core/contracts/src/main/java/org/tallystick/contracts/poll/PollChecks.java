@@ -2,10 +2,15 @@ package org.tallystick.contracts.poll;
 
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
 
 /** How the rules of {@link Poll} revert. */
 final class PollChecks {
     private PollChecks() {}
+
+    static void require(boolean condition, PollFault otherwise) throws ContractRevert {
+        require(condition, new Invalid(otherwise));
+    }
 
     static void require(boolean condition, Reason otherwise) throws ContractRevert {
         if (!condition) {

@@ -11,6 +11,7 @@ import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.poll.internal.EventChain;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -127,6 +128,17 @@ public abstract class PollRecords extends TrusteeRecords {
             @Published @MaxItems(MAX_TRUSTEES) List<@MaxBytes(64) String> trustees,
             int threshold,
             CredentialList credentials) {
+        /** The questions as the protocol has them. */
+        public List<Question> asked() {
+            List<Question> asked = new ArrayList<>();
+            for (QuestionTerms question : questions) {
+                List<String> texts =
+                        optionsOf(asked.size()).stream().map(Option::text).toList();
+                asked.add(new Question(question.text(), texts, question.min(), question.max(), question.blank()));
+            }
+            return asked;
+        }
+
         /** The options of the question at a place, from 0. */
         public List<Option> optionsOf(int question) {
             return options.stream()
@@ -283,7 +295,13 @@ public abstract class PollRecords extends TrusteeRecords {
             return new Head(poll, terms, phase, deadline, attempt, listed, turnout + 1, lastEvent, result);
         }
 
-        Head after(LastEvent event) {
+        EventChain chain() {
+            LastEvent last = lastEvent.orElseThrow();
+            return new EventChain(last.hash(), last.height() + 1L);
+        }
+
+        Head after(EventChain chain) {
+            LastEvent event = new LastEvent((int) chain.length() - 1, chain.last());
             return new Head(poll, terms, phase, deadline, attempt, listed, turnout, Optional.of(event), result);
         }
 
@@ -372,4 +390,7 @@ public abstract class PollRecords extends TrusteeRecords {
 
     /** The credential has cast another ballot; the first is final. */
     public record AlreadyUsed() implements Reason {}
+
+    /** A message fails a check of the protocol. */
+    public record Invalid(PollFault fault) implements Reason {}
 }

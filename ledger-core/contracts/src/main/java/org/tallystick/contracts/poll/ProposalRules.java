@@ -28,6 +28,7 @@ import org.tallystick.contracts.poll.TrusteeRecords.Consented;
 import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
 import org.tallystick.contracts.poll.TrusteeRecords.OtherTerms;
 import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governor;
@@ -91,7 +92,8 @@ record ProposalRules(PollTables tables) {
         Bytes last = previous.map(batch -> batch.credentials().get(Poll.BATCH_SIZE - 1))
                 .orElse(Bytes.EMPTY);
         for (Bytes credential : credentials) {
-            require(credential.compareTo(last) > 0, wrong);
+            boolean ascends = credential.compareTo(last) > 0;
+            require(ascends && Words.publicKey(context.group(), credential).isPresent(), PollFault.CREDENTIAL_LIST);
             tables.voters().put(context, new VoterId(call.poll(), credential), new Voter(Optional.empty()));
             last = credential;
         }

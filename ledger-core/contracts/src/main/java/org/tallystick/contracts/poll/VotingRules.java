@@ -1,28 +1,167 @@
 package org.tallystick.contracts.poll;
 
+import static org.tallystick.contracts.poll.PollChecks.require;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
 import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
+import org.tallystick.contracts.poll.PollRecords.NotListed;
+import org.tallystick.contracts.poll.PollRecords.Numbered;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.PollId;
+import org.tallystick.contracts.poll.PollRecords.Result;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.Vote;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterId;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
 import org.tallystick.contracts.poll.TrusteeRecords.Announce;
+import org.tallystick.contracts.poll.TrusteeRecords.Awaiting;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.BallotBox;
+import org.tallystick.contracts.poll.internal.Decryptions;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.EncryptedTally;
+import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 
-/** From the first ballot to the result. */
+/** From the first ballot to the result. Each call here carries its own proof, so none asks who sends it. */
 record VotingRules(PollTables tables, CeremonyRules ceremony) {
+    /** Afterwards the poll fails, so that trustees need not keep their seeds for ever. */
+    private static final int DAYS_TO_COUNT = 30;
+
     int cast(Cast call, CallContext context) throws ContractRevert {
-        return tables.head(context, call.poll(), Phase.FAILED).turnout();
+        Head head = tables.head(context, call.poll());
+        Terms terms = tables.termsOf(context, call.poll());
+        require(call.ballot().size() == Election.ballotSize(terms.asked()), PollFault.MALFORMED);
+        VoterId id = new VoterId(call.poll(), Election.credential(call.ballot()));
+        Optional<Voter> voter = tables.voters().get(context, id);
+        Optional<Integer> earlier = voter.flatMap(Voter::vote).map(Vote::number);
+        if (earlier.flatMap(number -> tables.ballot(context, call.poll(), number))
+                .equals(Optional.of(call.ballot()))) {
+            return earlier.orElseThrow();
+        }
+        require(head.phase() == Phase.OPEN, new WrongPhase(head.phase()));
+        require(!context.timestamp().isBefore(terms.opens()), new TooEarly(terms.opens()));
+        Head open = PollClock.inTime(context, head);
+        require(voter.isPresent(), new NotListed());
+        require(earlier.isEmpty(), new AlreadyUsed());
+        BallotBox.Checked checked = new BallotBox(context.group(), election(context, terms)).check(call.ballot());
+        if (checked.fault().isPresent()) {
+            throw new ContractRevert(new Invalid(checked.fault().orElseThrow()));
+        }
+        int number = open.turnout() + 1;
+        tables.ballots().put(context, new Numbered(call.poll(), number), call.ballot());
+        tables.voters()
+                .put(context, id, new Voter(Optional.of(new Vote(number, checked.tracker(), context.timestamp()))));
+        Bytes tally = EncryptedTally.plus(context.group(), tally(context, head), checked.ciphertexts());
+        tables.tallies().put(context, new PollId(call.poll()), tally);
+        tables.put(
+                context,
+                open.withBallot().after(open.chain().ballot(checked.tracker()).chain()));
+        return number;
     }
 
     void close(Close call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = tables.head(context, call.poll());
+        require(!head.phase().isOver(), new WrongPhase(head.phase()));
+        Instant deadline = PollClock.deadline(context, head, context.timestamp());
+        require(!context.timestamp().isBefore(deadline), new TooEarly(deadline));
+        if (head.phase() == Phase.OPEN) {
+            endVoting(context, head);
+        } else if (head.phase() == Phase.CEREMONY) {
+            ceremony.timeOut(context, head);
+        } else {
+            tables.finish(context, head, Phase.FAILED);
+        }
     }
 
+    private void endVoting(CallContext context, Head head) throws ContractRevert {
+        Terms terms = tables.termsOf(context, head.poll());
+        String tally = RecordJson.tally(terms.asked(), tally(context, head));
+        Head closed = head.after(head.chain()
+                .endBallots()
+                .chain()
+                .tally(tally, head.turnout(), head.turnout())
+                .chain());
+        if (head.turnout() < terms.minTurnout()) {
+            tables.finish(context, closed, Phase.VOID);
+        } else {
+            tables.enter(context, closed, Phase.CLOSED, context.timestamp().plus(Duration.ofDays(DAYS_TO_COUNT)));
+        }
+    }
+
+    /** A proved factor can still be wrong. So all are kept, and only those that give counts enter the record. */
     void decrypt(Decrypt call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = tables.head(context, call.poll(), Phase.CLOSED);
+        Optional<Bytes> key = tables.body(context, head, Step.VERIFICATION_KEY, call.trustee());
+        require(key.isPresent(), new NotATrustee());
+        tables.post(context, head, Step.DECRYPTION, new Message(call.trustee(), call.decryption(), List.of()));
+        Decryptions decryptions = decryptions(context, head, tables.termsOf(context, call.poll()));
+        require(decryptions.isProved(key.orElseThrow(), call.decryption()), PollFault.DECRYPTION);
     }
 
     void announce(Announce call, CallContext context) throws ContractRevert {
-        tables.head(context, call.poll(), Phase.FAILED);
+        Head head = tables.head(context, call.poll(), Phase.CLOSED);
+        Terms terms = tables.termsOf(context, call.poll());
+        List<Bytes> parts = decryptionsOf(context, head, call.trustees(), terms.threshold());
+        require(call.counts().stream().allMatch(count -> count >= 0 && count <= head.turnout()), PollFault.RESULT);
+        List<Long> counts = call.counts().stream().map(count -> (long) count).toList();
+        Decryptions decryptions = decryptions(context, head, terms);
+        require(decryptions.give(decryptions.interpolate(call.trustees(), parts), counts), PollFault.RESULT);
+        EventChain chain = head.chain();
+        for (int place = 0; place < parts.size(); place++) {
+            chain = chain.decryption(call.trustees().get(place), decryptions.json(parts.get(place)))
+                    .chain();
+        }
+        chain = chain.result(RecordJson.result(terms.asked(), counts)).chain();
+        Result result = new Result(QuestionResults.of(terms, call.counts()), call.trustees());
+        tables.finish(context, head.after(chain).withResult(result), Phase.COUNTED);
+    }
+
+    private List<Bytes> decryptionsOf(CallContext context, Head head, List<Integer> trustees, int threshold)
+            throws ContractRevert {
+        require(trustees.size() >= threshold, PollFault.TOO_FEW_DECRYPTIONS);
+        require(trustees.size() == threshold, PollFault.MALFORMED);
+        List<Bytes> parts = new ArrayList<>();
+        int previous = 0;
+        for (int trustee : trustees) {
+            require(trustee > previous, PollFault.MALFORMED);
+            Optional<Bytes> part = tables.body(context, head, Step.DECRYPTION, trustee);
+            require(part.isPresent(), new Awaiting(Step.DECRYPTION));
+            parts.add(part.orElseThrow());
+            previous = trustee;
+        }
+        return parts;
+    }
+
+    private Election election(CallContext context, Terms terms) {
+        FixedElection fixed =
+                tables.elections().get(context, new PollId(terms.poll())).orElseThrow();
+        return new Election(terms.poll(), Sha256.hash(fixed.json()), fixed.key(), terms.asked());
+    }
+
+    private Bytes tally(CallContext context, Head head) {
+        return tables.tallies().get(context, new PollId(head.poll())).orElseThrow();
+    }
+
+    private Decryptions decryptions(CallContext context, Head head, Terms terms) {
+        return new Decryptions(context.group(), election(context, terms), tally(context, head));
     }
 }

@@ -141,7 +141,8 @@ final class ProposeCommand implements Remote {
         }
         if (words.equals(List.of("polls"))) {
             Poll poll = new Poll();
-            boolean isInForce = node.ledger().state().schemas().containsKey(poll.id().name());
+            boolean isInForce =
+                    node.ledger().state().schemas().containsKey(poll.id().name());
             return isInForce ? Optional.empty() : Optional.of(CodePackager.of(poll));
         }
         return words.equals(List.of("notary")) ? NotaryAtNode.missingCode(node) : Optional.empty();
