@@ -1,8 +1,9 @@
 // What a page asks of the relays of a ledger. It believes only proofs, so a relay can withhold, but never deceive.
+import { fromHex } from '../../js/client/bytes.js';
 import { connect } from '../../js/client/client.js';
 import { pause } from '../../js/client/connection.js';
 import { LedgerError, checkProven } from '../../js/client/errors.js';
-import { fromHex } from '../../js/client/bytes.js';
+import { deriveCredential } from './codes.js';
 import { readElection, toCompact } from './election.js';
 
 /** @import { Client } from '../../js/client/client.js' */
@@ -33,9 +34,14 @@ const CONTRACT = 'poll';
 const PATIENCE = { answer: 12_000, retry: 2_000 };
 const ROUNDS = 3;
 const MAX_RELAYS = 16;
+const MAX_POLLS = 1_000;
+const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
 /** Refusals that sending again does not mend. They are a relay's word, so they count only if no relay says otherwise. */
 const LASTING_REFUSALS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
+
+/** @param {unknown} id */
+const isPollId = (id) => typeof id === 'string' && POLL_ID.test(id);
 
 /** @param {ProvenRow} row */
 const exists = (row) => row.value !== null;
@@ -97,7 +103,8 @@ export class Relays {
    */
   async listPolls() {
     const lists = await fulfilled(this.#urls.map((url) => ask(`${url}/polls`, this.#patience)));
-    return [...new Set(lists.flatMap(({ polls }) => polls ?? []).map(String))];
+    const ids = lists.flatMap(({ polls }) => (Array.isArray(polls) ? polls.slice(0, MAX_POLLS) : []));
+    return [...new Set(ids.filter(isPollId))];
   }
 
   /**
@@ -143,7 +150,10 @@ export class Relays {
    * @throws {LedgerError} as `proveRow` and `readElection` do
    */
   async provePoll(poll) {
-    const { value: head, ...proof } = await this.proveRow('heads', poll, ({ value }) => Boolean(value?.lastEvent));
+    if (!isPollId(poll)) {
+      return undefined;
+    }
+    const { value: head, ...proof } = await this.proveRow('heads', { poll }, ({ value }) => Boolean(value?.lastEvent));
     if (!head) {
       return undefined;
     }
@@ -152,6 +162,26 @@ export class Relays {
       head.lastEvent && this.#proveLasting('elections', poll),
     ]);
     return { head, terms, proof, election: fixed ? await readElection(fromHex(fixed.json)) : undefined };
+  }
+
+  /**
+   * The poll in which a code is listed. The credential differs for each poll, and the code itself is not sent.
+   * @param {string} code as `parseVoterCode` gives it
+   * @returns {Promise<string | undefined>} its id
+   * @throws {LedgerError} as `proveRow` does
+   */
+  async findPoll(code) {
+    let present = Infinity; // so all relays are asked once, and tell how far the ledger is
+    for (const poll of await this.listPolls()) {
+      const { credential } = await deriveCredential(poll, code);
+      const suffices = (/** @type {ProvenRow} */ row) => exists(row) || Number(row.height) >= present;
+      const row = await this.proveRow('voters', { poll, credential }, suffices);
+      if (exists(row)) {
+        return poll;
+      }
+      present = Math.min(present, Number(row.height));
+    }
+    return undefined;
   }
 
   /**
@@ -183,14 +213,15 @@ export class Relays {
       const answers = new Set();
       for (const url of this.#urls) {
         const answer = await ask(`${url}/polls/${poll}/ballots`, this.#patience, bytes).catch(() => undefined);
+        if (!answer) {
+          continue;
+        }
+        answers.add(answer.reason);
         const row = await this.#proveAt(url, 'voters', { poll, credential }).catch(() => undefined);
         const vote = row && voteIn(row);
         if (vote) {
           this.#prefer(url);
           return vote;
-        }
-        if (answer) {
-          answers.add(answer.reason);
         }
       }
       const [reason] = answers;
@@ -207,7 +238,7 @@ export class Relays {
    * @param {string} poll
    */
   async #proveLasting(table, poll) {
-    const row = await this.proveRow(table, poll);
+    const row = await this.proveRow(table, { poll });
     checkProven(exists(row), `the row of ${table} is older than the head of the poll`);
     return row.value;
   }
