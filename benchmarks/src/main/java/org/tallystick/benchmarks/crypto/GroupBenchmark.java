@@ -26,8 +26,8 @@ import org.tallystick.model.Bytes;
 @Measurement(iterations = 3, time = 1)
 @Fork(1)
 public class GroupBenchmark {
-    /** With the default limits: just under four million, and then one transaction of a million. */
-    private static final int UNITS_OF_A_FULL_BLOCK = 5_000_000;
+    /** With the default limits: just under a million, and then one transaction of a million. */
+    private static final int UNITS_OF_A_FULL_BLOCK = 2_000_000;
 
     private final Group group = Group.unmetered();
     private final Scalar x = group.reduce(Bytes.fromHex("9c3b71aa5e0d42f7c1".repeat(7)));

@@ -481,7 +481,7 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Group group() {
-        return Group.metered(meter::use);
+        return Group.metered(meter::group);
     }
 
     @Override

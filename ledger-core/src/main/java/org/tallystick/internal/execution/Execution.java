@@ -190,7 +190,7 @@ public final class Execution {
         Receipt receipt = new Receipt(transaction.id(), height, receipts.size(), outcome, meter.used(), events);
         receipts.add(receipt);
         receiptBytes += sizeOf(receipt);
-        used = Math.addExact(used, receipt.resourcesUsed());
+        used = Math.addExact(used, meter.usedOfBlock());
         if (!bill.quotas().isEmpty()) {
             int validators = parent.epochInfo().config().validators().size();
             long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
@@ -215,7 +215,7 @@ public final class Execution {
         return stepLimit;
     }
 
-    /** The resource units that the block has used so far. */
+    /** The resource units that the block has used so far, with those of group operations weighted. */
     public long unitsUsed() {
         return used;
     }

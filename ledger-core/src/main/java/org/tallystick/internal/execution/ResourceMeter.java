@@ -15,8 +15,15 @@ public final class ResourceMeter {
         }
     }
 
+    /**
+     * How many times the units of group operations count towards the limit of a block. Higher prices would keep a large proof
+     * out of one transaction; this keeps many of them out of one block.
+     */
+    private static final int GROUP_WEIGHT = 4;
+
     private final long limit;
     private long used;
+    private long usedByGroup;
 
     ResourceMeter(long limit) {
         this.limit = limit;
@@ -42,7 +49,13 @@ public final class ResourceMeter {
         use(500 + bytes / 32);
     }
 
-    void use(long units) {
+    /** Operations of {@link org.tallystick.contract.group.Group}, which has their prices. */
+    void group(long units) {
+        use(units);
+        usedByGroup += units;
+    }
+
+    private void use(long units) {
         used = exhausted() ? used : used + units;
         if (used > limit) {
             throw new Exhausted();
@@ -56,5 +69,10 @@ public final class ResourceMeter {
     /** Units used, at most the limit. */
     long used() {
         return Math.min(used, limit);
+    }
+
+    /** The units that count towards the limit of the block. */
+    long usedOfBlock() {
+        return used() + (GROUP_WEIGHT - 1) * usedByGroup;
     }
 }

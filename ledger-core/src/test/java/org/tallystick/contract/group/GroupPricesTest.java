@@ -113,7 +113,7 @@ class GroupPricesTest {
     }
 
     /**
-     * So a full block of any operation lasts about as long as one of {@code CallContext.verify}, on every machine. The two are
+     * So the units of a block bound its time on every machine, whichever operation they pay for. The two are
      * measured in turns, by processor time. One may be compiled before the other, so sampling goes on until the bound holds.
      */
     @ParameterizedTest

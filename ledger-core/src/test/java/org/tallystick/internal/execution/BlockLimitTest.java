@@ -57,6 +57,27 @@ class BlockLimitTest {
     }
 
     @Test
+    void groupOperationsFillABlockWithTheUnitsOfOneTransaction() {
+        int calls = fitting((call, context) -> {
+            for (int i = 0; i < 10; i++) {
+                context.group().element(Bytes.EMPTY);
+            }
+            return Bytes.EMPTY;
+        });
+        assertThat(calls).as("of 8,000 units each").isEqualTo(125);
+    }
+
+    @Test
+    void groupOperationsCountAsMuchWhenTheirCallFails() {
+        int calls = fitting((call, context) -> {
+            while (true) {
+                context.group().element(Bytes.EMPTY);
+            }
+        });
+        assertThat(calls).as("of 9,600 units each, and 400 that are lost").isEqualTo(104);
+    }
+
+    @Test
     void aBlockWhoseReceiptsAreLargeTakesNoMore() {
         int calls = fitting((call, context) -> {
             for (int i = 0; i < 32; i++) {
