@@ -46,4 +46,89 @@ export default {
     'them; a future quantum computer could too. Then the only protection is that the list of names is destroyed.',
   'limit.few': 'Secrecy if few people vote, or all choose the same.',
   'limitWhy.few': 'The result then shows what a voter chose. The time at which each code was used is public.',
+
+  'page.name': 'Vote',
+  'page.otherLanguage': 'Nederlands',
+  'page.keepsNothing': 'This page keeps nothing on this device. Your code is never sent.',
+  'idle.warning': 'Are you still there? In one minute this page erases your code and your choices.',
+  'idle.stay': 'I am still here',
+
+  'code.title': 'Vote with your letter',
+  'code.lead': 'Have you voted already? The same code shows whether your vote counts.',
+  'code.type': 'Type the code',
+  'code.label': 'The code in your letter',
+  'code.hint': 'It has 22 letters and digits. Mind capitals and small letters. You may leave out the dashes.',
+  'code.continue': 'Continue',
+  'scan.title': 'Or scan the letter',
+  'scan.how': 'Hold the QR code in front of the camera. The picture stays on this device.',
+  'scan.start': 'Start the camera',
+  'scan.otherCode': 'This QR code is not that of a voting letter.',
+  'scan.failed': 'Scanning has not worked. Try again, or type the code.',
+  'notice.finished': 'Your code and your choices are erased from this page. Take your letter with you.',
+  'notice.idle': 'Nothing happened for five minutes, so this page has erased the code and the choices.',
+  'notice.NOT_A_CODE': 'This is not a whole code. A code has 22 letters and digits.',
+  'notice.UNKNOWN_CODE':
+    'This code belongs to no poll. Compare it with your letter, capitals too. If it is right, call the number in ' +
+    'your letter.',
+  'notice.INSECURE': 'This address is not secure. Open the address in your letter, which begins with https.',
+
+  'ballot.until': 'You can vote until {closes:moment}.',
+  'ballot.final': 'You can vote only once, and cannot change your vote.',
+  'ballot.alone': 'Choose by yourself, on a device that you trust.',
+  'ballot.send': 'Send my vote',
+  'ballot.stop': 'Stop without voting',
+  'waiting.checking': 'Checking your code',
+  'waiting.sending': 'Locking and sending your vote',
+  'waiting.stay': 'This mostly takes a few seconds. Keep this page open.',
+
+  'standing.received': 'Your vote is received',
+  'explanation.received':
+    'Thank you. Keep your letter: after {closes:moment} the same code shows that your vote was counted.',
+  'standing.otherBallot': 'This code was already used',
+  'explanation.otherBallot':
+    'The vote that you have just made does not count. An earlier vote with this code does: the first one is final.',
+  'standing.used': 'This code is already used',
+  'explanation.used': 'There is a vote with this code, and it is final. The votes are counted after {closes:moment}.',
+  'standing.counting': 'The votes are being counted',
+  'explanation.counting':
+    'The poll is closed, and the vote with this code is among those to be counted. Look again later.',
+  'standing.counted': 'Your vote was counted',
+  'explanation.counted': 'The vote with this code is part of the result. Number of votes in all: {turnout:number}.',
+  'standing.void': 'Too few people have voted',
+  'explanation.void':
+    'The poll needed {least:number} votes, and has {turnout:number}. To keep them secret, none is counted.',
+  'standing.failed': 'The poll has no result',
+  'explanation.failed': 'Too few organisations have used their part of the key, so the votes could not be counted.',
+  'standing.notYetOpen': 'You cannot vote yet',
+  'explanation.notYetOpen':
+    'The poll is planned to open on {opens:moment}. Keep your letter, and come back once it is open.',
+  'standing.tooLate': 'The poll is closed',
+  'explanation.tooLate': 'You can no longer vote. There is no vote with this code.',
+  'standing.cancelled': 'The poll does not take place',
+  'explanation.cancelled': 'It has ended before it opened. If there is a new one, you get a new letter.',
+  'tracker.title': 'Receipt number',
+  'tracker.proved':
+    'This page has checked the proof that this is vote {number:number} of the poll, cast on {at:moment}.',
+  'tracker.means': 'The receipt number does not show the choice. You need not keep it: your code finds it again.',
+  'outcome.notYou': 'Did you not cast this vote yourself? Then call the number in your letter.',
+  'outcome.finish': 'Finish and erase',
+  'outcome.results': 'See the result',
+
+  'failed.check': 'Your code could not be checked',
+  'advice.check': 'No vote has been sent. If this keeps happening, call the number in your letter.',
+  'retry.check': 'Try again',
+  'failed.send': 'Your vote is not confirmed',
+  'advice.send':
+    'Sending again is safe: a vote never counts twice. You can also enter your code later, to see whether the vote ' +
+    'has arrived after all.',
+  'retry.send': 'Send the same vote again',
+  'failure.UNREACHABLE': 'No server answers. Check your connection.',
+  'failure.BAD_PROOF': 'The servers do not prove that this is the real poll, so this page does not go on.',
+  'failure.RECOVERY_NOT_ACCEPTED':
+    'The servers were replaced after a breakdown. Ask the municipality for the new address of this page.',
+  'failure.UNCONFIRMED': 'No server has given proof that your vote has arrived.',
+  'failure.NOT_OPEN_YET': 'The servers say that the poll is not open yet.',
+  'failure.CLOSED': 'The servers say that the poll has closed, so your vote came too late.',
+  'failure.TOO_MANY_TRIES':
+    'The servers have seen too many false votes with this code. Try later, or call the number in your letter.',
 };

@@ -49,4 +49,94 @@ export default {
     'is vernietigd.',
   'limit.few': 'Geheim als weinig mensen stemmen, of als iedereen hetzelfde kiest.',
   'limitWhy.few': 'De uitslag laat dan zien wat een stemmer koos. Wanneer elke code is gebruikt, is openbaar.',
+
+  'page.name': 'Stemmen',
+  'page.otherLanguage': 'English',
+  'page.keepsNothing': 'Deze pagina bewaart niets op dit apparaat. Uw code wordt nooit verstuurd.',
+  'idle.warning': 'Bent u er nog? Over een minuut wist deze pagina uw code en uw keuze.',
+  'idle.stay': 'Ik ben er nog',
+
+  'code.title': 'Stem met uw brief',
+  'code.lead': 'Hebt u al gestemd? Met dezelfde code ziet u of uw stem meetelt.',
+  'code.type': 'Typ de code',
+  'code.label': 'De code uit uw brief',
+  'code.hint':
+    'De code heeft 22 letters en cijfers. Let op hoofdletters en kleine letters. De streepjes mag u weglaten.',
+  'code.continue': 'Verder',
+  'scan.title': 'Of scan de brief',
+  'scan.how': 'Houd de QR-code voor de camera. Het beeld blijft op dit apparaat.',
+  'scan.start': 'Start de camera',
+  'scan.otherCode': 'Deze QR-code hoort niet bij een stembrief.',
+  'scan.failed': 'Het scannen is niet gelukt. Probeer het opnieuw, of typ de code.',
+  'notice.finished': 'Uw code en uw keuze zijn van deze pagina gewist. Neem uw brief mee.',
+  'notice.idle': 'Er gebeurde vijf minuten niets. Daarom heeft deze pagina de code en de keuze gewist.',
+  'notice.NOT_A_CODE': 'Dit is geen hele code. Een code heeft 22 letters en cijfers.',
+  'notice.UNKNOWN_CODE':
+    'Deze code hoort bij geen enkele peiling. Vergelijk hem met uw brief, ook de hoofdletters. Klopt hij? Bel dan ' +
+    'het nummer in uw brief.',
+  'notice.INSECURE': 'Dit adres is niet beveiligd. Open het adres uit uw brief, dat met https begint.',
+
+  'ballot.until': 'U kunt stemmen tot {closes:moment}.',
+  'ballot.final': 'U kunt maar één keer stemmen, en uw stem niet meer wijzigen.',
+  'ballot.alone': 'Kies zelf, op een apparaat dat u vertrouwt.',
+  'ballot.send': 'Verstuur mijn stem',
+  'ballot.stop': 'Stop zonder te stemmen',
+  'waiting.checking': 'Uw code wordt gecontroleerd',
+  'waiting.sending': 'Uw stem gaat op slot en wordt verstuurd',
+  'waiting.stay': 'Dit duurt meestal een paar seconden. Laat deze pagina open.',
+
+  'standing.received': 'Uw stem is ontvangen',
+  'explanation.received':
+    'Dank u wel. Bewaar uw brief: na {closes:moment} ziet u met dezelfde code dat uw stem is geteld.',
+  'standing.otherBallot': 'Deze code was al gebruikt',
+  'explanation.otherBallot':
+    'De stem die u net hebt gemaakt, telt niet. Een eerdere stem met deze code telt wel: de eerste is definitief.',
+  'standing.used': 'Deze code is al gebruikt',
+  'explanation.used':
+    'Er is met deze code gestemd, en die stem is definitief. De stemmen worden na {closes:moment} geteld.',
+  'standing.counting': 'De stemmen worden geteld',
+  'explanation.counting': 'De peiling is gesloten. De stem met deze code wordt meegeteld. Kijk later nog eens.',
+  'standing.counted': 'Uw stem is geteld',
+  'explanation.counted': 'De stem met deze code zit in de uitslag. Aantal stemmen in totaal: {turnout:number}.',
+  'standing.void': 'Er hebben te weinig mensen gestemd',
+  'explanation.void':
+    'Er waren {least:number} stemmen nodig, en het zijn er {turnout:number}. Om ze geheim te houden, wordt er niet ' +
+    'geteld.',
+  'standing.failed': 'De peiling heeft geen uitslag',
+  'explanation.failed':
+    'Te weinig organisaties hebben hun deel van de sleutel gebruikt. De stemmen konden daardoor niet worden geteld.',
+  'standing.notYetOpen': 'U kunt nog niet stemmen',
+  'explanation.notYetOpen':
+    'De peiling gaat volgens plan open op {opens:moment}. Bewaar uw brief, en kom terug als ze open is.',
+  'standing.tooLate': 'De peiling is gesloten',
+  'explanation.tooLate': 'U kunt niet meer stemmen. Er is met deze code niet gestemd.',
+  'standing.cancelled': 'De peiling gaat niet door',
+  'explanation.cancelled': 'Ze is gestopt voordat ze openging. Komt er een nieuwe, dan krijgt u een nieuwe brief.',
+  'tracker.title': 'Ontvangstnummer',
+  'tracker.proved':
+    'Deze pagina heeft het bewijs gecontroleerd dat dit stem {number:number} van de peiling is, van {at:moment}.',
+  'tracker.means':
+    'Aan het ontvangstnummer is de keuze niet te zien. U hoeft het niet te bewaren: met uw code vindt u het terug.',
+  'outcome.notYou': 'Hebt u deze stem niet zelf uitgebracht? Bel dan het nummer in uw brief.',
+  'outcome.finish': 'Afsluiten en wissen',
+  'outcome.results': 'Bekijk de uitslag',
+
+  'failed.check': 'Uw code kon niet worden gecontroleerd',
+  'advice.check': 'Er is geen stem verstuurd. Blijft dit gebeuren? Bel dan het nummer in uw brief.',
+  'retry.check': 'Probeer opnieuw',
+  'failed.send': 'Uw stem is niet bevestigd',
+  'advice.send':
+    'Opnieuw versturen is veilig: een stem telt nooit dubbel. U kunt ook later uw code invoeren, om te zien of de ' +
+    'stem toch is aangekomen.',
+  'retry.send': 'Verstuur dezelfde stem opnieuw',
+  'failure.UNREACHABLE': 'Geen enkele server antwoordt. Controleer uw verbinding.',
+  'failure.BAD_PROOF': 'De servers bewijzen niet dat dit de echte peiling is. Daarom gaat deze pagina niet verder.',
+  'failure.RECOVERY_NOT_ACCEPTED':
+    'De servers zijn na een storing vervangen. Vraag de gemeente om het nieuwe adres van deze pagina.',
+  'failure.UNCONFIRMED': 'Geen enkele server heeft bewezen dat uw stem is aangekomen.',
+  'failure.NOT_OPEN_YET': 'De servers melden dat de peiling nog niet open is.',
+  'failure.CLOSED': 'De servers melden dat de peiling is gesloten. Uw stem kwam dus te laat.',
+  'failure.TOO_MANY_TRIES':
+    'De servers hebben te veel valse stemmen met deze code gezien. Probeer het later, of bel het nummer in uw ' +
+    'brief.',
 };

@@ -1,0 +1,39 @@
+// The questions, and the one button that encrypts and sends.
+import { disclosure, el, note } from '../../js/page/elements.js';
+import { ballotForm, questionsOf } from './ballot-form.js';
+import { promises, promisesTitle } from './promises.js';
+import { t } from './texts.js';
+
+/** @import { Vote } from '../ballot/maker.js' */
+/** @import { ProvenPoll } from '../ballot/relays.js' */
+/** @import { VoteScreen } from './frame.js' */
+
+/**
+ * @param {Required<ProvenPoll>} poll
+ * @param {(votes: Vote[]) => void} vote
+ * @param {() => void} finish
+ * @returns {VoteScreen}
+ */
+export function ballotScreen({ head, terms, election }, vote, finish) {
+  // The words are those that the ballot is bound to. Only the amounts come from the terms.
+  const withAmounts = questionsOf(terms);
+  const questions = election.questions.map((question, place) => ({ ...withAmounts[place], blank: false, ...question }));
+  /** @type {ReturnType<typeof ballotForm> | undefined} */
+  let drawn;
+  return () => {
+    const form = ballotForm(questions, drawn?.votes());
+    drawn = form;
+    // No <form>: the Enter key on an answer must not cast a vote that is final.
+    const send = el('button.primary', { onclick: () => form.check() && vote(form.votes()) }, t('ballot.send'));
+    const content = [
+      election.description && el('p', election.description),
+      el('p.soft', t('ballot.until', { closes: head.deadline.at })),
+      form.element,
+      note('warn', el('b', t('ballot.final')), ' ', t('ballot.alone')),
+      el('div.row', send),
+      el('div.row', el('button', { onclick: finish }, t('ballot.stop'))),
+      disclosure(promisesTitle(), promises(terms)),
+    ];
+    return { title: election.name, content };
+  };
+}

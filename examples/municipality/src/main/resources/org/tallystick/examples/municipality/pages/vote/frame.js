@@ -1,0 +1,40 @@
+// What stands around each screen of vote.html. It is not the kit's frame, which needs storage and knows of sign-ins.
+import { el, fill, note } from '../../js/page/elements.js';
+import { otherLanguage, shownLanguage, switchLanguage, t } from './texts.js';
+
+/** @import { Child } from '../../js/page/elements.js' */
+
+/** @typedef {() => {title: string, content: Child}} VoteScreen it is drawn again when the language changes */
+
+/** @param {'header' | 'main' | 'footer'} name */
+const part = (name) => document.getElementsByTagName(name)[0];
+
+/** It is on the page before it has words, or a screen reader would not announce them. */
+const warning = el('div.idle', { role: 'alert' });
+
+/**
+ * Replaces the whole page, and moves the focus to its title. The title of the tab, which the history keeps, stays plain.
+ * @param {VoteScreen} screen
+ */
+export function show(screen) {
+  const { title, content } = screen();
+  const inOtherLanguage = () => {
+    switchLanguage();
+    show(screen);
+  };
+  document.documentElement.lang = shownLanguage();
+  document.title = t('page.name');
+  const brand = el('span.brand', el('img', { src: '../icon.svg', alt: '' }), t('page.name'));
+  const language = el('button', { lang: otherLanguage(), onclick: inOtherLanguage }, t('page.otherLanguage'));
+  fill(part('header'), el('div.top', brand, language));
+  fill(part('footer'), el('p', t('page.keepsNothing')), warning);
+  const heading = el('h1', { tabindex: -1 }, title);
+  fill(part('main'), heading, content);
+  heading.focus();
+  scrollTo(0, 0);
+}
+
+/** @param {boolean} isShown */
+export function showIdleWarning(isShown) {
+  fill(warning, isShown && note('warn', el('p', t('idle.warning')), el('button.primary', t('idle.stay'))));
+}

@@ -1,0 +1,132 @@
+// A resident's visit: from the code over the ballot to the proof. Code, choices and ballot live only in the functions of
+// the present screen, so showing the first screen forgets them. Nothing goes into storage, the address or the history.
+import { LedgerError } from '../../js/client/errors.js';
+import { parseVoterCode } from '../ballot/codes.js';
+import { makeBallot } from '../ballot/maker.js';
+import { Relays } from '../ballot/relays.js';
+import { ballotScreen } from './ballot-screen.js';
+import { codeScreen } from './code-screen.js';
+import { show, showIdleWarning } from './frame.js';
+import { watchIdleness } from './idle.js';
+import { readLetterAddress } from './letter-address.js';
+import { failureScreen, standingScreen, waitingScreen } from './outcome-screens.js';
+import { lookUp, standingAfter } from './standing.js';
+
+/** @import { SealedBallot } from '../ballot/maker.js' */
+/** @import { ProvenPoll } from '../ballot/relays.js' */
+/** @import { Notice } from './code-screen.js' */
+/** @import { VoteScreen } from './frame.js' */
+/** @import { Letter } from './letter-address.js' */
+
+const OWN_RELAY = new URL('../relay', location.href);
+
+/** @type {Letter} what an address without a code has said, such as a library's bookmark that pins the ledger */
+let bookmark = {};
+
+/** Aborts when the visit ends, so that a late answer never reaches the next person. */
+let visit = new AbortController();
+
+/** Whether anything of a voter is on the screen, besides what is typed. */
+let hasVoter = false;
+
+/**
+ * Forgets the visit, and shows the first screen.
+ * @param {Notice} [notice]
+ * @param {string} [typed] stays in the field, to be corrected
+ */
+function askForCode(notice, typed) {
+  visit.abort();
+  hasVoter = false;
+  showIdleWarning(false);
+  show(codeScreen((letter) => enter({ ...bookmark, ...letter }), notice, typed));
+}
+
+const finish = () => askForCode('finished');
+
+/**
+ * Shows a waiting screen, and then the one that some work gives, unless the visit has ended meanwhile.
+ * @param {'checking' | 'sending'} activity
+ * @param {() => Promise<VoteScreen>} work
+ * @param {(error: LedgerError) => void} onFailure
+ */
+async function after(activity, work, onFailure) {
+  const { signal } = visit;
+  show(waitingScreen(activity, finish));
+  try {
+    const screen = await work();
+    if (!signal.aborted) {
+      show(screen);
+    }
+  } catch (error) {
+    if (!(error instanceof LedgerError)) {
+      console.error(error);
+    }
+    if (!signal.aborted) {
+      onFailure(/** @type {LedgerError} */ (error));
+    }
+  }
+}
+
+/** @param {Letter} letter */
+function enter({ code: typed = '', poll: pollId, chainId, recoveries }) {
+  const code = parseVoterCode(typed);
+  if (!code || !isSecureContext) {
+    askForCode(code ? 'INSECURE' : 'NOT_A_CODE', typed);
+    return;
+  }
+  visit.abort();
+  visit = new AbortController();
+  hasVoter = true;
+  const findScreen = async () => {
+    const relays = await Relays.around(OWN_RELAY, { chainId, acceptRecoveries: recoveries });
+    const standing = await lookUp(relays, code, pollId);
+    return standing.state === 'open' ? openBallot(relays, standing.poll, code) : standingScreen(standing, finish);
+  };
+  // Trying again must not lose what a letter has pinned.
+  const retry = (/** @type {LedgerError} */ { reason }) =>
+    show(failureScreen('check', reason, () => enter({ code, poll: pollId, chainId, recoveries }), finish));
+  after('checking', findScreen, (error) =>
+    error.reason === 'UNKNOWN_CODE' ? askForCode('UNKNOWN_CODE', typed) : retry(error),
+  );
+}
+
+/**
+ * @param {Relays} relays
+ * @param {ProvenPoll} poll
+ * @param {string} code
+ */
+function openBallot(relays, poll, code) {
+  const election = /** @type {NonNullable<ProvenPoll['election']>} */ (poll.election);
+  /** @param {Promise<SealedBallot>} ballot each further try sends the same bytes */
+  const send = (ballot) =>
+    after(
+      'sending',
+      async () => standingScreen(await standingAfter(relays, poll, await ballot), finish),
+      ({ reason }) => show(failureScreen('send', reason, () => send(ballot), finish)),
+    );
+  const vote = (/** @type {number[][]} */ votes) => send(makeBallot(election, code, votes));
+  return ballotScreen({ ...poll, election }, vote, finish);
+}
+
+/**
+ * Begins a visit.
+ * @param {string} fragment of the address with which the page was opened
+ */
+export function begin(fragment) {
+  const letter = readLetterAddress(fragment);
+  if (letter.code) {
+    enter(letter);
+  } else {
+    bookmark = letter;
+    askForCode();
+  }
+}
+
+const isInUse = () => hasVoter || Boolean(document.querySelector('input')?.value);
+
+// The back button can bring a page back just as it was left.
+addEventListener('pagehide', () => askForCode());
+watchIdleness(document, {
+  onWarning: (isWarned) => showIdleWarning(isWarned && isInUse()),
+  onIdle: () => isInUse() && askForCode('idle'),
+});
