@@ -1,0 +1,133 @@
+package org.tallystick.ballot.internal.secret;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.internal.Decryptions;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.KeyCeremony;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.model.Bytes;
+
+/**
+ * The secret side of {@link KeyCeremony} and {@link Decryptions}: all that one trustee sends, as functions of its seed. The same
+ * arguments give the same bytes. Lists have a message of each trustee, in order, which has passed its public check. Immutable.
+ */
+public final class TrusteeSecrets {
+    private final TrusteeSeed seed;
+    private final KeyCeremony ceremony;
+    private final int trustee;
+    private final ProvingKey signingKey;
+    private final ShareChannel channel;
+
+    /** What a trustee makes of the shares that were dealt to it. */
+    public sealed interface Received {}
+
+    /** The share of this dealer, counted from 1, cannot be opened, or is not on the polynomial that it has committed to. */
+    public record FalseShare(int dealer) implements Received {}
+
+    /** For a trustee, counted from 1. */
+    public TrusteeSecrets(TrusteeSeed seed, int size, int threshold, int trustee) {
+        this.seed = seed;
+        this.trustee = trustee;
+        ceremony = new KeyCeremony(Group.unmetered(), size, threshold);
+        signingKey = new ProvingKey(seed, seed.signingKey());
+        channel = new ShareChannel(seed, signingKey);
+    }
+
+    /** Its two public keys, signed. */
+    public Bytes certificate() {
+        Bytes verification = signingKey.publicKey();
+        Bytes encryption = channel.encryptionKey();
+        return Words.join(
+                List.of(verification, encryption, sign(ceremony.certificateText(trustee, verification, encryption))));
+    }
+
+    /** The signed commitments to its polynomial. */
+    public Bytes commitments(List<Bytes> certificates) {
+        List<Bytes> points = polynomial(certificates).stream()
+                .map(coefficient -> Bytes.wrap(SecretPoint.generatorTimes(coefficient).encode()))
+                .toList();
+        return Words.join(List.of(
+                Words.join(points),
+                sign(KeyCeremony.commitmentsText(points)),
+                sign(ceremony.certificatesText(certificates, points))));
+    }
+
+    /** A sealed share for each trustee, this one included. */
+    public List<Bytes> shares(List<Bytes> certificates) {
+        List<SecretScalar> polynomial = polynomial(certificates);
+        return IntStream.rangeClosed(1, ceremony.size())
+                .mapToObj(other -> channel.seal(valueAt(polynomial, other), Words.at(certificates.get(other - 1), 1)))
+                .toList();
+    }
+
+    /**
+     * Opens and checks its shares, and adds them up.
+     *
+     * @param shares what each dealer has sealed for this trustee; any bytes
+     */
+    public Received receive(List<Bytes> certificates, List<Bytes> commitments, List<Bytes> shares) {
+        SecretScalar sum = SecretScalar.ZERO;
+        for (int dealer = 1; dealer <= ceremony.size(); dealer++) {
+            Group.Element sender = ceremony.group().element(Words.at(certificates.get(dealer - 1), 0)).orElseThrow();
+            Bytes expected = ceremony.shareKey(trustee, List.of(commitments.get(dealer - 1)));
+            Optional<SecretScalar> share = channel.open(shares.get(dealer - 1), sender)
+                    .filter(opened -> expected.equals(Bytes.wrap(SecretPoint.generatorTimes(opened).encode())));
+            if (share.isEmpty()) {
+                return new FalseShare(dealer);
+            }
+            sum = sum.plus(share.get());
+        }
+        return new KeyShare(new ProvingKey(seed, sum));
+    }
+
+    /** The trustee's share of the poll's private key. */
+    public final class KeyShare implements Received {
+        private final ProvingKey key;
+
+        private KeyShare(ProvingKey key) {
+            this.key = key;
+        }
+
+        /** The public key of the share, proved and signed. */
+        public Bytes verificationKey() {
+            Bytes point = key.publicKey();
+            return Words.join(List.of(point, key.prove(KeyCeremony.knowledgePrefix(point)), sign(point.toHex())));
+        }
+
+        /** The partial decryption of a tally of elements. It opens whatever it is given, so the caller must know what that is. */
+        public Bytes decrypt(Election election, Bytes tally) {
+            String statement = Decryptions.proofPrefix(election.fingerprint(), key.publicKey());
+            List<Bytes> words = Words.split(tally);
+            List<Bytes> factors = new ArrayList<>();
+            for (int alpha = 0; alpha < words.size(); alpha += 2) {
+                factors.add(key.multiplyAndProve(words.get(alpha), statement));
+            }
+            return Words.join(factors);
+        }
+    }
+
+    /** Other certificates give another polynomial, so that showing a trustee two sets of them yields no further shares of one. */
+    private List<SecretScalar> polynomial(List<Bytes> certificates) {
+        String seen = RecordJson.hash(ceremony.certificatesText(certificates, List.of())).toHex();
+        return IntStream.range(0, ceremony.threshold())
+                .mapToObj(degree -> seed.draw("coefficient|" + degree + "|" + seen))
+                .toList();
+    }
+
+    private static SecretScalar valueAt(List<SecretScalar> polynomial, int place) {
+        SecretScalar value = SecretScalar.ZERO;
+        for (int degree = polynomial.size() - 1; degree >= 0; degree--) {
+            value = value.times(SecretScalar.of(place)).plus(polynomial.get(degree));
+        }
+        return value;
+    }
+
+    private Bytes sign(String message) {
+        return signingKey.prove(KeyCeremony.signaturePrefix(message));
+    }
+}

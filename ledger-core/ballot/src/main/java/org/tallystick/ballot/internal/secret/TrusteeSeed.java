@@ -1,0 +1,72 @@
+package org.tallystick.ballot.internal.secret;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bouncycastle.util.Arrays;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.JdkProvider;
+
+/** The one secret of a trustee in one attempt at a poll's key: 22 characters of Base58. Immutable. */
+public final class TrusteeSeed {
+    /** The characters of a seed. */
+    public static final int LENGTH = 22;
+
+    private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final Pattern FORM = Pattern.compile("[" + ALPHABET + "]{" + LENGTH + "}");
+
+    private final String text;
+
+    private TrusteeSeed(String text) {
+        this.text = text;
+    }
+
+    /** A new seed. */
+    public static TrusteeSeed random() {
+        SecureRandom random = JdkProvider.random();
+        char[] text = new char[LENGTH];
+        for (int i = 0; i < LENGTH; i++) {
+            text[i] = ALPHABET.charAt(random.nextInt(ALPHABET.length()));
+        }
+        return new TrusteeSeed(new String(text));
+    }
+
+    /** Empty unless the text is a seed. */
+    public static Optional<TrusteeSeed> parse(String text) {
+        return FORM.matcher(text).matches() ? Optional.of(new TrusteeSeed(text)) : Optional.empty();
+    }
+
+    /** The secret itself. */
+    public String text(SecretAccess.Token access) {
+        return text;
+    }
+
+    SecretScalar signingKey() {
+        return SecretScalar.reduce(hash("sk|" + text));
+    }
+
+    SecretScalar decryptionKey() {
+        return SecretScalar.reduce(hash("dk|" + text));
+    }
+
+    /**
+     * Takes the place of a random number, as in RFC 6979: a trustee that starts again makes the same messages, and a weak source of
+     * randomness cannot give a key away.
+     *
+     * @param use names the number, and holds all that it will be combined with; no two uses may have the same text
+     */
+    SecretScalar draw(String use) {
+        return SecretScalar.reduce(Arrays.concatenate(hash("draw0|" + text + "|" + use), hash("draw1|" + text + "|" + use)));
+    }
+
+    static byte[] hash(String text) {
+        return Sha256.digest().digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public String toString() {
+        return "a secret seed";
+    }
+}
