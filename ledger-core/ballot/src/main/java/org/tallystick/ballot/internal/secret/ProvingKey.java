@@ -32,7 +32,8 @@ final class ProvingKey {
     Bytes multiplyAndProve(Bytes element, String statement) {
         SecretScalar nonce = seed.draw("factor|" + publicKey.toHex() + "|" + element.toHex() + "|" + statement);
         SecretPoint base = SecretPoint.decode(element.toArray());
-        String commitments = SecretPoint.generatorTimes(nonce).toHex() + "," + base.times(nonce).toHex();
+        String commitments = SecretPoint.generatorTimes(nonce).toHex() + ","
+                + base.times(nonce).toHex();
         Bytes proof = respond(nonce, statement + commitments);
         return Bytes.wrap(Arrays.concatenate(base.times(key).encode(), proof.toArray()));
     }

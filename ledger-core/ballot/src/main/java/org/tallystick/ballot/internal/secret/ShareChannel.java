@@ -38,7 +38,8 @@ final class ShareChannel {
     ShareChannel(TrusteeSeed seed, ProvingKey signingKey) {
         this.seed = seed;
         this.signingKey = signingKey;
-        encryptionKey = Bytes.wrap(SecretPoint.generatorTimes(seed.decryptionKey()).encode());
+        encryptionKey =
+                Bytes.wrap(SecretPoint.generatorTimes(seed.decryptionKey()).encode());
     }
 
     /** Where others send their shares. */
@@ -52,12 +53,16 @@ final class ShareChannel {
                 object("recipient", recipient.toHex(), "message", compact(object("secret", share.toDecimal()))));
         Bytes proof = signingKey.prove(KeyCeremony.signaturePrefix(message));
         String signed = compact(object(
-                "message", message, "signature", object("challenge", decimal(proof, 0), "response", decimal(proof, 1))));
+                "message",
+                message,
+                "signature",
+                object("challenge", decimal(proof, 0), "response", decimal(proof, 1))));
 
         SecretScalar blinding = seed.draw("blinding|" + message);
         SecretPoint key = SecretPoint.generatorTimes(seed.draw("key|" + message));
         SecretPoint alpha = SecretPoint.generatorTimes(blinding);
-        SecretPoint beta = SecretPoint.decode(recipient.toArray()).times(blinding).plus(key);
+        SecretPoint beta =
+                SecretPoint.decode(recipient.toArray()).times(blinding).plus(key);
         try {
             byte[] data = cipher(Cipher.ENCRYPT_MODE, key, alpha).doFinal(signed.getBytes(StandardCharsets.UTF_8));
             return Bytes.wrap(Arrays.concatenate(alpha.encode(), beta.encode(), data));
@@ -94,7 +99,8 @@ final class ShareChannel {
             return Optional.empty();
         }
         JsonNode secret = JsonText.parse(addressed.get("message").text());
-        return Optional.of(SecretScalar.parse(secret.object(Set.of("secret")).get("secret").text()));
+        return Optional.of(
+                SecretScalar.parse(secret.object(Set.of("secret")).get("secret").text()));
     }
 
     private boolean isSigned(String message, JsonNode signature, Group.Element sender) throws MalformedException {

@@ -49,7 +49,8 @@ public final class TrusteeSecrets {
     /** The signed commitments to its polynomial. */
     public Bytes commitments(List<Bytes> certificates) {
         List<Bytes> points = polynomial(certificates).stream()
-                .map(coefficient -> Bytes.wrap(SecretPoint.generatorTimes(coefficient).encode()))
+                .map(coefficient ->
+                        Bytes.wrap(SecretPoint.generatorTimes(coefficient).encode()))
                 .toList();
         return Words.join(List.of(
                 Words.join(points),
@@ -73,10 +74,13 @@ public final class TrusteeSecrets {
     public Received receive(List<Bytes> certificates, List<Bytes> commitments, List<Bytes> shares) {
         SecretScalar sum = SecretScalar.ZERO;
         for (int dealer = 1; dealer <= ceremony.size(); dealer++) {
-            Group.Element sender = ceremony.group().element(Words.at(certificates.get(dealer - 1), 0)).orElseThrow();
+            Group.Element sender = ceremony.group()
+                    .element(Words.at(certificates.get(dealer - 1), 0))
+                    .orElseThrow();
             Bytes expected = ceremony.shareKey(trustee, List.of(commitments.get(dealer - 1)));
             Optional<SecretScalar> share = channel.open(shares.get(dealer - 1), sender)
-                    .filter(opened -> expected.equals(Bytes.wrap(SecretPoint.generatorTimes(opened).encode())));
+                    .filter(opened -> expected.equals(
+                            Bytes.wrap(SecretPoint.generatorTimes(opened).encode())));
             if (share.isEmpty()) {
                 return new FalseShare(dealer);
             }
@@ -113,7 +117,8 @@ public final class TrusteeSecrets {
 
     /** Other certificates give another polynomial, so that showing a trustee two sets of them yields no further shares of one. */
     private List<SecretScalar> polynomial(List<Bytes> certificates) {
-        String seen = RecordJson.hash(ceremony.certificatesText(certificates, List.of())).toHex();
+        String seen = RecordJson.hash(ceremony.certificatesText(certificates, List.of()))
+                .toHex();
         return IntStream.range(0, ceremony.threshold())
                 .mapToObj(degree -> seed.draw("coefficient|" + degree + "|" + seen))
                 .toList();

@@ -58,7 +58,8 @@ public final class TrusteeSeed {
      * @param use names the number, and holds all that it will be combined with; no two uses may have the same text
      */
     SecretScalar draw(String use) {
-        return SecretScalar.reduce(Arrays.concatenate(hash("draw0|" + text + "|" + use), hash("draw1|" + text + "|" + use)));
+        return SecretScalar.reduce(
+                Arrays.concatenate(hash("draw0|" + text + "|" + use), hash("draw1|" + text + "|" + use)));
     }
 
     static byte[] hash(String text) {

@@ -12,16 +12,20 @@ public record MadeUpTrustees(
         List<TrusteeSecrets> secrets = IntStream.rangeClosed(1, size)
                 .mapToObj(trustee -> new TrusteeSecrets(seed(trustee, variant), size, threshold, trustee))
                 .toList();
-        List<Bytes> certificates = secrets.stream().map(TrusteeSecrets::certificate).toList();
+        List<Bytes> certificates =
+                secrets.stream().map(TrusteeSecrets::certificate).toList();
         return new MadeUpTrustees(
                 secrets,
                 certificates,
-                secrets.stream().map(trustee -> trustee.commitments(certificates)).toList(),
+                secrets.stream()
+                        .map(trustee -> trustee.commitments(certificates))
+                        .toList(),
                 secrets.stream().map(trustee -> trustee.shares(certificates)).toList());
     }
 
     static TrusteeSeed seed(int trustee, int variant) {
-        return TrusteeSeed.parse("s".repeat(20) + (char) ('a' + trustee) + variant).orElseThrow();
+        return TrusteeSeed.parse("s".repeat(20) + (char) ('a' + trustee) + variant)
+                .orElseThrow();
     }
 
     /** What each dealer has sealed for a trustee. */
@@ -30,6 +34,7 @@ public record MadeUpTrustees(
     }
 
     public TrusteeSecrets.KeyShare keyShare(int trustee) {
-        return (TrusteeSecrets.KeyShare) secrets.get(trustee - 1).receive(certificates, commitments, sharesFor(trustee));
+        return (TrusteeSecrets.KeyShare)
+                secrets.get(trustee - 1).receive(certificates, commitments, sharesFor(trustee));
     }
 }

@@ -42,6 +42,9 @@ class ProvingKeyTest {
     private Group.Element commitment(ProvingKey key, Bytes message, int proofAt) {
         SigmaProof proof = SigmaProof.read(group, message, proofAt).orElseThrow();
         return group.combine(
-                group.generator(), proof.response(), group.element(key.publicKey()).orElseThrow(), proof.challenge());
+                group.generator(),
+                proof.response(),
+                group.element(key.publicKey()).orElseThrow(),
+                proof.challenge());
     }
 }

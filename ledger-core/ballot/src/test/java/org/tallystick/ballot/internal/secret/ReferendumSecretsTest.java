@@ -33,7 +33,8 @@ class ReferendumSecretsTest {
         }
         String record = Files.readString(file("valid-referendum.bel"), StandardCharsets.ISO_8859_1);
         for (int trustee = 1; trustee <= SIZE; trustee++) {
-            TrusteeSeed seed = TrusteeSeed.parse(lines("seeds.txt").get(trustee - 1)).orElseThrow();
+            TrusteeSeed seed =
+                    TrusteeSeed.parse(lines("seeds.txt").get(trustee - 1)).orElseThrow();
             TrusteeSecrets secrets = new TrusteeSecrets(seed, SIZE, 3, trustee);
             JsonNode output = JsonText.parse(lines("voutputs.jsons").get(trustee - 1));
 
@@ -43,7 +44,8 @@ class ReferendumSecretsTest {
             assertThat(secrets.certificate().slice(0, 2 * Group.SIZE)).isEqualTo(certificates.get(trustee - 1));
             assertThat(Words.at(share.verificationKey(), 0).toHex())
                     .isEqualTo(text(output.members().get("public_key"), "public_key"));
-            assertThat(record.contains("{\"decryption_factors\":[[\"" + Words.at(decryption, 0).toHex()))
+            assertThat(record.contains("{\"decryption_factors\":[[\""
+                            + Words.at(decryption, 0).toHex()))
                     .isEqualTo(trustee != 3); // which was away
         }
     }
@@ -90,6 +92,9 @@ class ReferendumSecretsTest {
     }
 
     private static Path file(String name) throws IOException {
-        return PublishedVectors.files("belenios").stream().filter(file -> file.endsWith(name)).findFirst().orElseThrow();
+        return PublishedVectors.files("belenios").stream()
+                .filter(file -> file.endsWith(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

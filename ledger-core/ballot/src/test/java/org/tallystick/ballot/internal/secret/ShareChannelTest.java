@@ -31,7 +31,8 @@ class ShareChannelTest {
 
     @Test
     void onlyTheRecipientOpensAShareAndOnlyAsItsSenders() {
-        assertThat(recipient.open(sealed, keyOf(1)).map(SecretScalar::toDecimal)).contains(SHARE.toDecimal());
+        assertThat(recipient.open(sealed, keyOf(1)).map(SecretScalar::toDecimal))
+                .contains(SHARE.toDecimal());
         assertThat(recipient.open(sealed, keyOf(3))).isEmpty();
         assertThat(channel(3).open(sealed, keyOf(1))).isEmpty();
     }
@@ -62,6 +63,7 @@ class ShareChannelTest {
         Bytes orderTwo = Bytes.fromHex("7f" + "ff".repeat(30) + "ec");
         Bytes rest = sealed.slice(Words.SIZE, sealed.size() - Words.SIZE);
 
-        assertThat(recipient.open(Words.join(List.of(orderTwo, rest)), keyOf(1))).isEmpty();
+        assertThat(recipient.open(Words.join(List.of(orderTwo, rest)), keyOf(1)))
+                .isEmpty();
     }
 }

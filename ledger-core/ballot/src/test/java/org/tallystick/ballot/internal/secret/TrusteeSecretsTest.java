@@ -27,8 +27,10 @@ class TrusteeSecretsTest {
             Bytes key = TRUSTEES.keyShare(trustee).verificationKey();
 
             assertThat(CEREMONY.isCertificate(trustee, certificate)).isTrue();
-            assertThat(CEREMONY.areCommitments(trustee, TRUSTEES.certificates(), commitments)).isTrue();
-            assertThat(CEREMONY.isVerificationKey(trustee, certificate, TRUSTEES.commitments(), key)).isTrue();
+            assertThat(CEREMONY.areCommitments(trustee, TRUSTEES.certificates(), commitments))
+                    .isTrue();
+            assertThat(CEREMONY.isVerificationKey(trustee, certificate, TRUSTEES.commitments(), key))
+                    .isTrue();
         }
     }
 
@@ -46,11 +48,14 @@ class TrusteeSecretsTest {
         for (int trustee : List.of(1, 2, 4)) {
             TrusteeSecrets.KeyShare share = TRUSTEES.keyShare(trustee);
             parts.add(share.decrypt(election, tally));
-            assertThat(checks.isProved(share.verificationKey(), parts.get(parts.size() - 1))).isTrue();
+            assertThat(checks.isProved(share.verificationKey(), parts.get(parts.size() - 1)))
+                    .isTrue();
         }
 
-        assertThat(checks.counts(checks.interpolate(List.of(1, 2, 4), parts), 10)).contains(List.of(7L));
-        assertThat(checks.counts(checks.interpolate(List.of(1, 2), parts.subList(0, 2)), 10)).isEmpty();
+        assertThat(checks.counts(checks.interpolate(List.of(1, 2, 4), parts), 10))
+                .contains(List.of(7L));
+        assertThat(checks.counts(checks.interpolate(List.of(1, 2), parts.subList(0, 2)), 10))
+                .isEmpty();
     }
 
     @Test
