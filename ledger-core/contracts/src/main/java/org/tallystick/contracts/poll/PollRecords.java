@@ -139,6 +139,11 @@ public abstract class PollRecords extends TrusteeRecords {
             return asked;
         }
 
+        /** The result of each question, with its winners, from a count for each choice in the order of a ballot. */
+        public List<QuestionResult> resultsOf(List<Integer> counts) {
+            return QuestionResults.of(this, counts);
+        }
+
         /** The options of the question at a place, from 0. */
         public List<Option> optionsOf(int question) {
             return options.stream()

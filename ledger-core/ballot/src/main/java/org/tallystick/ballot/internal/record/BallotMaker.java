@@ -14,6 +14,7 @@ import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.contracts.poll.internal.SigmaProof;
 import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
@@ -31,7 +32,7 @@ public final class BallotMaker {
 
     /** A maker with the platform's source of random numbers. */
     public BallotMaker(Election election) {
-        this(election, new SecureRandom());
+        this(election, JdkProvider.random());
     }
 
     /** A maker with another source. Only a {@link SecureRandom} keeps a vote secret. */

@@ -60,13 +60,18 @@ public final class RecordJson {
 
     /** A list with a list for each question, from an item for each choice. */
     static String byQuestion(List<Question> questions, List<String> items) {
-        List<String> lists = new ArrayList<>();
+        return array(split(questions, items).stream().map(RecordJson::array).toList());
+    }
+
+    /** Groups an item for each choice by question. */
+    public static <T> List<List<T>> split(List<Question> questions, List<T> items) {
+        List<List<T>> lists = new ArrayList<>();
         int first = 0;
         for (Question question : questions) {
-            lists.add(array(items.subList(first, first + question.choices())));
+            lists.add(items.subList(first, first + question.choices()));
             first += question.choices();
         }
-        return array(lists);
+        return List.copyOf(lists);
     }
 
     /** An item for each alpha and the beta that follows it. */

@@ -1,0 +1,69 @@
+package org.tallystick.ballot;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.LastEvent;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.QuestionResult;
+import org.tallystick.contracts.poll.PollRecords.Result;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.crypto.Sha256;
+
+/** Finds where the rows of a poll say anything else than its verified record. */
+final class LedgerComparison {
+    private LedgerComparison() {}
+
+    static Optional<String> difference(PollVerifier.Valid record, Overview ledger) {
+        Head head = ledger.head();
+        Terms terms = ledger.terms();
+        if (!head.lastEvent().map(LastEvent::hash).equals(Optional.of(record.lastEvent()))) {
+            return Optional.of("the record does not end with the ledger's last event: it is older, newer, or another");
+        } else if (!isElectionOf(record, ledger)) {
+            return Optional.of("the record's election is not the one of the ledger's terms");
+        } else if (record.trustees() != terms.trustees().size() || record.threshold() != terms.threshold()) {
+            return Optional.of("the record has another number of trustees, or another threshold, than the terms");
+        } else if (!record.credentialList().equals(terms.credentials().hash())
+                || record.credentials() != terms.credentials().size()) {
+            return Optional.of("the record has another list of credentials than the terms");
+        } else if (record.replacedBallots() > 0 || record.isWeighted()) {
+            return Optional.of("the record has second votes or weights, which the ledger does not allow");
+        } else if (record.ballots() != head.turnout()) {
+            return Optional.of(
+                    "the record has " + record.ballots() + " ballots, and the ledger says " + head.turnout());
+        } else if (!resultsOf(record, terms).equals(head.result().map(Result::questions))
+                || record.result().isPresent() != (head.phase() == Phase.COUNTED)) {
+            return Optional.of("the ledger shows other counts or winners than follow from the record");
+        } else if (record.result().isPresent() && record.ballots() < terms.minTurnout()) {
+            return Optional.of("the poll was decrypted below its minimum turnout");
+        } else if (head.phase() == Phase.VOID && record.ballots() >= terms.minTurnout()) {
+            return Optional.of("the poll was declared void although it has reached its minimum turnout");
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the stored election is the record's, and says what the terms say. */
+    private static boolean isElectionOf(PollVerifier.Valid record, Overview ledger) {
+        Terms terms = ledger.terms();
+        try {
+            return ledger.election()
+                    .filter(fixed -> Sha256.hash(fixed.json()).equals(record.election()))
+                    .map(fixed -> RecordJson.election(
+                            terms.poll(), terms.name(), terms.description(), fixed.key(), terms.asked()))
+                    .filter(written -> RecordJson.hash(written).equals(record.election()))
+                    .isPresent();
+        } catch (IllegalArgumentException textsThatNoElectionHas) {
+            return false;
+        }
+    }
+
+    private static Optional<List<QuestionResult>> resultsOf(PollVerifier.Valid record, Terms terms) {
+        return record.result()
+                .map(counts -> terms.resultsOf(counts.stream()
+                        .flatMap(List::stream)
+                        .map(Math::toIntExact)
+                        .toList()));
+    }
+}
