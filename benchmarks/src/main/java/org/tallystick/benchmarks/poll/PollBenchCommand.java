@@ -48,7 +48,7 @@ public final class PollBenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "RECORD",
-            description = "A .bel file, such as that of: sh examples/municipality.sh --story poll --json FILE")
+            description = "A .bel file, such as the one that examples/municipality.sh --story poll writes.")
     private Path record;
 
     @Option(
