@@ -1,0 +1,155 @@
+package org.tallystick.ballot.internal.trustee;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.Decryptions;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.model.LedgerException;
+
+/**
+ * All that a trustee does for one poll, a call at a time. Closing and announcing need no seed, so they come first, and go on when
+ * the seed is lost. When the poll is over, it erases the seed.
+ */
+final class PollDuty extends ServiceTask {
+    private final TrusteeLedger ledger;
+    private final Poll contract;
+    private final String poll;
+    private final SeedFiles files;
+    private final SeedHolder holder;
+    private int decryptionsTried;
+    private volatile Optional<Head> served = Optional.empty();
+    private volatile boolean awaitsConsent;
+    private volatile boolean isOver;
+
+    PollDuty(TrusteeLedger ledger, Poll contract, String poll, SeedFiles files) {
+        super(ledger::now);
+        this.ledger = ledger;
+        this.contract = contract;
+        this.poll = poll;
+        this.files = files;
+        holder = new SeedHolder(files);
+    }
+
+    @Override
+    protected boolean step() throws IOException, InterruptedException {
+        Head head = head().orElseThrow(() -> new LedgerException(
+                "it has a seed, but this ledger has no such poll; remove its files if they are of another ledger"));
+        if (head.phase().isOver()) {
+            files.erase();
+            isOver = true;
+            return false;
+        }
+        Optional<PollView> view = viewOf(head);
+        served = view.map(PollView::head);
+        if (view.isEmpty()) {
+            return false;
+        }
+        int auditedBefore = holder.audited();
+        Optional<Call<?>> call = next(view.get());
+        if (call.isPresent()) {
+            send(call.get(), head);
+        }
+        return call.isPresent() || holder.audited() - auditedBefore >= Poll.MAX_PAGE;
+    }
+
+    /** Empty unless the trustee's own organisation has named its account: the consent of another is not its own. */
+    private Optional<PollView> viewOf(Head head) throws InterruptedException {
+        Terms terms = ledger.query(new Poll.TermsOf(poll));
+        Set<String> organisations = ledger.organisations();
+        List<Poll.Seat> seats = ledger.query(new Poll.SeatsOf(poll)).stream()
+                .filter(seat -> organisations.contains(seat.organisation()))
+                .toList();
+        awaitsConsent = seats.isEmpty() && terms.trustees().stream().anyMatch(organisations::contains);
+        AuditFailure.require(contract.hashOf(terms).equals(head.terms()), "the terms are not those that were approved");
+        return seats.stream()
+                .filter(seat -> seat.service().equals(ledger.account()))
+                .findFirst()
+                .map(seat -> new PollView(ledger, head, terms, seat.trustee()));
+    }
+
+    private Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
+        Instant now = ledger.now();
+        Phase phase = view.head().phase();
+        if (!now.isBefore(view.head().deadline().at()) && !now.isBefore(ledger.query(new Poll.DeadlineOf(poll, now)))) {
+            return Optional.of(new Poll.Close(poll));
+        }
+        Optional<Poll.Announce> result = phase == Phase.CLOSED ? result(view) : Optional.empty();
+        if (result.isPresent()) {
+            return Optional.of(result.get());
+        }
+        return phase == Phase.PROPOSED ? Optional.empty() : holder.next(view);
+    }
+
+    /** No secret is at stake here, so it takes election and tally as the contract has them. */
+    private Optional<Poll.Announce> result(PollView view) throws InterruptedException {
+        List<Message> decryptions = view.messages(Step.DECRYPTION);
+        Terms terms = view.terms();
+        if (decryptions.size() < terms.threshold() || decryptions.size() == decryptionsTried) {
+            return Optional.empty();
+        }
+        Poll.FixedElection fixed = ledger.query(new Poll.ElectionOf(poll)).orElseThrow();
+        Election election = new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.asked());
+        Decryptions tally = new Decryptions(Group.unmetered(), election, ledger.query(new Poll.TallyOf(poll)).orElseThrow());
+        Optional<Poll.Announce> result = new ResultSearch(tally, terms.threshold(), view.head().turnout()).among(decryptions);
+        if (result.isEmpty()) {
+            decryptionsTried = decryptions.size();
+        }
+        return result;
+    }
+
+    /** All trustees close, endorse and announce at once. To come too late for that is no failure. */
+    private void send(Call<?> call, Head seen) throws InterruptedException {
+        try {
+            ledger.call(call);
+        } catch (LedgerException failure) {
+            if (head().filter(now -> now.phase() == seen.phase() && now.attempt() == seen.attempt()).isPresent()) {
+                throw failure;
+            }
+        }
+    }
+
+    private Optional<Head> head() throws InterruptedException {
+        return ledger.query(new Poll.HeadOf(poll));
+    }
+
+    @Override
+    protected String describe(String problem) {
+        return "The trustee of poll " + poll + " fails: " + problem + ". It tries again.";
+    }
+
+    @Override
+    public List<String> warnings(Instant now) {
+        List<String> warnings = new ArrayList<>(super.warnings(now));
+        if (holder.isLost()) {
+            warnings.add("The trustee has lost its seed for poll " + poll
+                    + ", and cannot decrypt. Tell the other trustees, as the result now depends on theirs.");
+        }
+        return warnings;
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    /** Empty for a poll that is none of this trustee's business. */
+    Optional<DutyFigures> figures() {
+        return served.isPresent() || awaitsConsent
+                ? Optional.of(new DutyFigures(
+                        awaitsConsent, holder.isLost(), isFailing(), served.map(head -> Math.max(0, head.turnout() - holder.audited())).orElse(0)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.ballot.internal.trustee;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.KeyCeremony;
+import org.tallystick.model.Bytes;
+
+/**
+ * A poll as one trustee reads it in one step.
+ *
+ * @param terms those whose hash the head has
+ * @param trustee its number, from 1
+ */
+record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
+    String poll() {
+        return head.poll();
+    }
+
+    KeyCeremony ceremony() {
+        return new KeyCeremony(Group.unmetered(), terms.trustees().size(), terms.threshold());
+    }
+
+    List<Message> messages(Step step) throws InterruptedException {
+        return ledger.query(new Poll.MessagesOf(poll(), head.attempt(), step));
+    }
+
+    boolean hasSent(Step step) throws InterruptedException {
+        return messages(step).stream().anyMatch(message -> message.trustee() == trustee);
+    }
+
+    boolean haveAllSent(Step step) throws InterruptedException {
+        return messages(step).size() == terms.trustees().size();
+    }
+
+    /** The certificate of each trustee, checked. */
+    List<Bytes> certificates() throws InterruptedException {
+        return checked(Step.CERTIFICATE, ceremony()::isCertificate);
+    }
+
+    /** The commitments of each trustee, checked. */
+    List<Bytes> commitments(List<Bytes> certificates) throws InterruptedException {
+        return checked(Step.POLYNOMIAL, (sender, body) -> ceremony().areCommitments(sender, certificates, body));
+    }
+
+    /** The verification key of each trustee, checked. */
+    List<Bytes> verificationKeys(List<Bytes> certificates, List<Bytes> commitments) throws InterruptedException {
+        return checked(
+                Step.VERIFICATION_KEY,
+                (sender, body) -> ceremony().isVerificationKey(sender, certificates.get(sender - 1), commitments, body));
+    }
+
+    /** What each dealer has sealed for this trustee. */
+    List<Bytes> shares() throws InterruptedException {
+        return messages(Step.POLYNOMIAL).stream()
+                .map(message -> message.shares().get(trustee - 1))
+                .toList();
+    }
+
+    private interface MessageCheck {
+        boolean accepts(int sender, Bytes body);
+    }
+
+    private List<Bytes> checked(Step step, MessageCheck check) throws InterruptedException {
+        List<Bytes> bodies = messages(step).stream().map(Message::body).toList();
+        AuditFailure.require(
+                bodies.size() == terms.trustees().size()
+                        && IntStream.range(0, bodies.size()).allMatch(place -> check.accepts(place + 1, bodies.get(place))),
+                "a message of the step " + step + " is false or missing");
+        return bodies;
+    }
+}

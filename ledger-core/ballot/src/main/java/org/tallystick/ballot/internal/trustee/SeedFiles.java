@@ -1,0 +1,110 @@
+package org.tallystick.ballot.internal.trustee;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.ballot.internal.secret.TrusteeSeed;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.Interrupts;
+import org.tallystick.model.Bytes;
+
+/**
+ * The seed of one poll and its notes, in files that only their owner reads. A seed without notes counts as lost, since it may have
+ * decrypted already. Each change is on the disk when its method returns. For one thread.
+ */
+final class SeedFiles {
+    private static final Pattern NAME = Pattern.compile("([A-Za-z0-9]+)\\.(seed|notes|draft)");
+
+    private final Path directory;
+    private final Path seed;
+    private final Path notes;
+    private final Path draft;
+
+    /** A seed, and what it may be used for. */
+    record Kept(TrusteeSeed seed, SeedNotes notes) {}
+
+    SeedFiles(Path directory, String poll) {
+        AuditFailure.require(NAME.matcher(poll + ".seed").matches(), "the id of a poll is malformed");
+        this.directory = directory;
+        seed = directory.resolve(poll + ".seed");
+        notes = directory.resolve(poll + ".notes");
+        draft = directory.resolve(poll + ".draft");
+    }
+
+    /** The polls of which a directory has any file. */
+    static List<String> pollsIn(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> NAME.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /** Empty if a file is missing or damaged. Throws if the disk cannot tell, which may pass. */
+    Optional<Kept> read() throws IOException {
+        if (Files.notExists(seed) || Files.notExists(notes)) {
+            return Optional.empty();
+        }
+        try {
+            SeedNotes noted = SeedNotes.read(content(notes, SeedNotes.MAX_BYTES));
+            return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8()).map(found -> new Kept(found, noted));
+        } catch (MalformedException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /** Erases what is there, and makes a new seed. */
+    Kept create(SeedNotes use) throws IOException {
+        erase();
+        OwnerOnlyFile.directory(directory);
+        write(use);
+        TrusteeSeed made = TrusteeSeed.random();
+        OwnerOnlyFile.create(seed, draft, out -> out.write(Bytes.utf8(made.text(SecretAccess.granted())).toArray()));
+        return new Kept(made, use);
+    }
+
+    void write(SeedNotes use) throws IOException {
+        Files.deleteIfExists(draft); // after a crash it may be a second name of the seed
+        DurableFile.replace(notes, draft, out -> out.write(use.toBytes().toArray()));
+    }
+
+    /** Overwrites the seed, and removes all files. The seed goes first, so it never meets the notes of a later one. */
+    void erase() throws IOException {
+        for (Path file : List.of(seed, draft)) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                Interrupts.shield(() -> overwrite(file));
+            }
+            Files.deleteIfExists(file);
+        }
+        Files.deleteIfExists(notes);
+    }
+
+    private static int overwrite(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            int written = channel.write(ByteBuffer.allocate(TrusteeSeed.LENGTH), 0);
+            channel.force(true);
+            return written;
+        }
+    }
+
+    private static Bytes content(Path file, int maxBytes) throws IOException {
+        return OwnerOnlyFile.read(file, maxBytes).map(Bytes::wrap).orElse(Bytes.EMPTY);
+    }
+}

@@ -1,0 +1,131 @@
+package org.tallystick.ballot.internal.trustee;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.ballot.internal.secret.TrusteeSecrets;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.model.Bytes;
+
+/**
+ * Decides what is done with the seed of one poll: ceremony, endorsement, audit and decryption.
+ *
+ * <p>The invariant: what a call depends on is on the disk before the call is returned. So no certificate is without its seed, and
+ * no seed decrypts two tallies, whatever crashes and whatever the contract says. One thread calls {@link #next}; any may ask.
+ */
+final class SeedHolder {
+    private final SeedFiles files;
+    private Optional<PollAudit> audit = Optional.empty();
+    private boolean hasCheckedCredentials;
+    private volatile boolean isLost;
+    private volatile int audited;
+
+    SeedHolder(SeedFiles files) {
+        this.files = files;
+    }
+
+    /** Whether the ledger has a certificate of this trustee whose seed is not here. */
+    boolean isLost() {
+        return isLost;
+    }
+
+    /** The ballots that it has checked and added up. */
+    int audited() {
+        return audited;
+    }
+
+    /** Audits a page of ballots, if there are new ones, and finds the call that is due. The ceremony must have begun. */
+    Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
+        Phase phase = view.head().phase();
+        Optional<SeedFiles.Kept> kept = seedFor(view);
+        Optional<CeremonyTurn> turn = kept.map(found -> new CeremonyTurn(view, secretsOf(found, view)));
+        isLost = turn.isEmpty() || !ownsCertificate(turn.get());
+        if (isLost) {
+            return phase == Phase.CEREMONY
+                    ? Optional.of(new Poll.Complain(view.poll(), view.head().attempt(), view.trustee(), view.trustee()))
+                    : Optional.empty();
+        }
+        return switch (phase) {
+            case CEREMONY -> turn.orElseThrow().next();
+            case KEYED -> endorsement(view);
+            default -> count(turn.orElseThrow(), kept.orElseThrow().notes());
+        };
+    }
+
+    /** The seed of the present attempt. It makes one, in the place of an earlier attempt's, if it has sent no certificate yet. */
+    private Optional<SeedFiles.Kept> seedFor(PollView view) throws IOException, InterruptedException {
+        int attempt = view.head().attempt();
+        Optional<SeedFiles.Kept> kept = files.read();
+        if (kept.isPresent() && kept.get().notes().attempt() >= attempt) {
+            SeedNotes notes = kept.get().notes();
+            AuditFailure.require(notes.terms().equals(view.head().terms()), "the terms are not those that were approved");
+            AuditFailure.require(notes.attempt() == attempt, "the ledger is back at an earlier attempt");
+            return kept;
+        } else if (view.head().phase() == Phase.CEREMONY && !view.hasSent(Step.CERTIFICATE)) {
+            return Optional.of(files.create(new SeedNotes(view.head().terms(), attempt, Optional.empty())));
+        }
+        return Optional.empty();
+    }
+
+    private static TrusteeSecrets secretsOf(SeedFiles.Kept kept, PollView view) {
+        return new TrusteeSecrets(kept.seed(), view.terms().trustees().size(), view.terms().threshold(), view.trustee());
+    }
+
+    private static boolean ownsCertificate(CeremonyTurn turn) throws InterruptedException {
+        return turn.view().messages(Step.CERTIFICATE).stream()
+                .filter(message -> message.trustee() == turn.view().trustee())
+                .map(Message::body)
+                .allMatch(turn.secrets().certificate()::equals);
+    }
+
+    private Optional<Call<?>> endorsement(PollView view) throws InterruptedException {
+        Poll.CredentialList list = view.terms().credentials();
+        if (view.head().listed() < list.size() || view.hasSent(Step.ENDORSEMENT)) {
+            return Optional.empty();
+        }
+        if (!hasCheckedCredentials) {
+            audit(view).checkCredentials();
+            hasCheckedCredentials = true;
+        }
+        return Optional.of(new Poll.Endorse(view.poll(), view.trustee(), list.hash()));
+    }
+
+    private Optional<Call<?>> count(CeremonyTurn turn, SeedNotes notes) throws IOException, InterruptedException {
+        PollView view = turn.view();
+        PollAudit own = audit(view);
+        AuditedBallots ballots = own.resume(notes.audited());
+        List<Bytes> page = view.ledger().query(new Poll.BallotsOf(view.poll(), ballots.count()));
+        if (!page.isEmpty()) {
+            ballots = own.add(ballots, page);
+        }
+        boolean decrypts = page.size() < Poll.MAX_PAGE && hasEnded(view) && !view.hasSent(Step.DECRYPTION);
+        if (decrypts) {
+            ballots = own.close(ballots, view.head());
+        }
+        if (!notes.with(ballots).equals(notes)) {
+            files.write(notes.with(ballots));
+        }
+        audited = ballots.count();
+        return decrypts
+                ? Optional.of(new Poll.Decrypt(view.poll(), view.trustee(), turn.keyShare().decrypt(own.election(), ballots.tally())))
+                : Optional.empty();
+    }
+
+    /** By the contract, and by the approved terms and this node's clock. */
+    private static boolean hasEnded(PollView view) {
+        Terms terms = view.terms();
+        return view.head().phase() == Phase.CLOSED && !view.ledger().now().isBefore(terms.closes());
+    }
+
+    private PollAudit audit(PollView view) throws InterruptedException {
+        if (audit.isEmpty()) {
+            audit = Optional.of(new PollAudit(view));
+        }
+        return audit.orElseThrow();
+    }
+}

@@ -1,0 +1,26 @@
+package org.tallystick.ballot.internal.trustee;
+
+import java.time.Instant;
+import java.util.Set;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+import org.tallystick.model.AccountId;
+
+/** What a trustee needs of its node. Queries and calls block, and throw {@link org.tallystick.model.LedgerException}. */
+public interface TrusteeLedger {
+    /** The account that makes the calls. */
+    AccountId account();
+
+    /** The account's organisation, and its name as a governor, as far as it has them. */
+    Set<String> organisations() throws InterruptedException;
+
+    Instant now();
+
+    /** Whether the contract is in force, the node has the present state, and a call can become final. */
+    boolean isReady();
+
+    <R> R query(Query<R> query) throws InterruptedException;
+
+    /** Returns when the call is final and has succeeded. After an exception it may still succeed. */
+    void call(Call<?> call) throws InterruptedException;
+}
