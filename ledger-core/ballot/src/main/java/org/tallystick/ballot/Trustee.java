@@ -75,7 +75,9 @@ public final class Trustee implements LedgerService {
     @Override
     public List<String> warnings() {
         try {
-            return running.map(service -> service.round().warnings(service.node().now())).orElse(List.of());
+            return running.map(
+                            service -> service.round().warnings(service.node().now()))
+                    .orElse(List.of());
         } catch (LedgerException nodeIsAway) {
             return List.of();
         }

@@ -20,6 +20,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
+import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
@@ -138,6 +139,9 @@ public final class NodeSettings implements AutoCloseable {
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
         Optional<HttpGateway> gateway = gateway();
         projection.ifPresent(node::service);
+        if (flag(Setting.TRUSTEE)) {
+            node.service(new Trustee(this::client, file("seeds")));
+        }
         new AnchorSettings(this).addServiceTo(node);
         loadedApplication()
                 .ifPresent(loaded -> loaded.application()

@@ -25,6 +25,7 @@ public enum Setting {
     ACCEPT_DECIDED_CODE("false", "Whether the node runs all code that the governors decide on"),
     KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
     HOLD_FOR("", "Other organisations whose attachments this node consents to hold, or * for all"),
+    TRUSTEE("false", "Whether the node is a trustee of the polls that its organisation approves"),
     AUDIT_HOURS("24", "The hours between two audits of the attachments and their other copies"),
     DECLARE_LOSS("", "The code of a store that is gone for good, from the message of a refused start"),
     KEEPER(

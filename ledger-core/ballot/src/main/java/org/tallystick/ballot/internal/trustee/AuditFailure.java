@@ -5,7 +5,8 @@ final class AuditFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private AuditFailure(String finding) {
-        super("it refuses to go on, as " + finding + ". Tell the other trustees, and check the contract's last release");
+        super("it refuses to go on, as " + finding
+                + ". Tell the other trustees, and check the contract's last release");
     }
 
     static void require(boolean holds, String otherwise) {

@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.TrusteeRecords.Certify;
+import org.tallystick.contracts.poll.TrusteeRecords.Commit;
+import org.tallystick.contracts.poll.TrusteeRecords.Complain;
+import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
+import org.tallystick.contracts.poll.TrusteeRecords.Deal;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -17,20 +21,21 @@ record CeremonyTurn(PollView view, TrusteeSecrets secrets) {
         int attempt = view.head().attempt();
         int trustee = view.trustee();
         if (!view.hasSent(Step.CERTIFICATE)) {
-            return Optional.of(new Poll.Certify(poll, attempt, trustee, secrets.certificate()));
+            return Optional.of(new Certify(poll, attempt, trustee, secrets.certificate()));
         } else if (isDue(Step.PROMISE, Step.CERTIFICATE)) {
             Bytes commitments = secrets.commitments(view.certificates());
-            return Optional.of(new Poll.Commit(poll, attempt, trustee, Sha256.hash(commitments)));
+            return Optional.of(new Commit(poll, attempt, trustee, Sha256.hash(commitments)));
         } else if (isDue(Step.POLYNOMIAL, Step.PROMISE)) {
             List<Bytes> certificates = view.certificates();
             return Optional.of(
-                    new Poll.Deal(poll, attempt, trustee, secrets.commitments(certificates), secrets.shares(certificates)));
+                    new Deal(poll, attempt, trustee, secrets.commitments(certificates), secrets.shares(certificates)));
         } else if (isDue(Step.VERIFICATION_KEY, Step.POLYNOMIAL)) {
             TrusteeSecrets.Received received = receive();
             return Optional.of(
                     received instanceof TrusteeSecrets.FalseShare share
-                            ? new Poll.Complain(poll, attempt, trustee, share.dealer())
-                            : new Poll.Confirm(poll, attempt, trustee, ((TrusteeSecrets.KeyShare) received).verificationKey()));
+                            ? new Complain(poll, attempt, trustee, share.dealer())
+                            : new Confirm(
+                                    poll, attempt, trustee, ((TrusteeSecrets.KeyShare) received).verificationKey()));
         }
         return Optional.empty();
     }
@@ -38,7 +43,8 @@ record CeremonyTurn(PollView view, TrusteeSecrets secrets) {
     /** Restores the share of the key, once the attempt has succeeded. */
     TrusteeSecrets.KeyShare keyShare() throws InterruptedException {
         TrusteeSecrets.Received received = receive();
-        AuditFailure.require(received instanceof TrusteeSecrets.KeyShare, "a share is not the one that it has confirmed");
+        AuditFailure.require(
+                received instanceof TrusteeSecrets.KeyShare, "a share is not the one that it has confirmed");
         return (TrusteeSecrets.KeyShare) received;
     }
 

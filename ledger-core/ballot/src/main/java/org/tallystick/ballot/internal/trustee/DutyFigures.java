@@ -9,10 +9,16 @@ import org.tallystick.api.Metrics;
 record DutyFigures(boolean awaitsConsent, boolean hasLostSeed, boolean isFailing, int unaudited) {
     /** Sums over the polls. */
     static List<Metrics.Series> series(List<DutyFigures> polls) {
-        long unaudited = polls.stream().filter(poll -> !poll.hasLostSeed()).mapToLong(DutyFigures::unaudited).sum();
+        long unaudited = polls.stream()
+                .filter(poll -> !poll.hasLostSeed())
+                .mapToLong(DutyFigures::unaudited)
+                .sum();
         return List.of(
                 gauge("polls", "Unfinished polls that the trustee serves", count(polls, poll -> !poll.awaitsConsent())),
-                gauge("polls_to_approve", "Polls that wait for its organisation's consent", count(polls, DutyFigures::awaitsConsent)),
+                gauge(
+                        "polls_to_approve",
+                        "Polls that wait for its organisation's consent",
+                        count(polls, DutyFigures::awaitsConsent)),
                 gauge("polls_failing", "Polls whose last step has failed", count(polls, DutyFigures::isFailing)),
                 gauge("seeds_lost", "Polls for which it has lost its seed", count(polls, DutyFigures::hasLostSeed)),
                 gauge("ballots_to_audit", "Ballots on the ledger that it has yet to check", unaudited));
@@ -23,6 +29,7 @@ record DutyFigures(boolean awaitsConsent, boolean hasLostSeed, boolean isFailing
     }
 
     private static Metrics.Series gauge(String name, String help, long value) {
-        return new Metrics.Series("tallystick_trustee_" + name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
+        return new Metrics.Series(
+                "tallystick_trustee_" + name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
     }
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.LastEvent;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.internal.BallotBox;
 import org.tallystick.contracts.poll.internal.Election;
@@ -41,23 +44,27 @@ final class PollAudit {
         List<Bytes> commitments = view.commitments(certificates);
         String trustees = ceremony.json(certificates, commitments, view.verificationKeys(certificates, commitments));
         Bytes key = group.encode(ceremony.publicKey(commitments));
-        Hash hash = RecordJson.hash(RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.asked()));
+        Hash hash = RecordJson.hash(
+                RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.asked()));
         election = new Election(terms.poll(), hash, key, terms.asked());
-        setup = EventChain.setup(hash, RecordJson.hash(trustees), terms.credentials().hash()).chain();
+        setup = EventChain.setup(
+                        hash, RecordJson.hash(trustees), terms.credentials().hash())
+                .chain();
         credentials = readList(view);
         box = new BallotBox(group, election);
     }
 
     private static List<Bytes> readList(PollView view) throws InterruptedException {
-        Poll.CredentialList approved = view.terms().credentials();
+        CredentialList approved = view.terms().credentials();
         List<Bytes> list = new ArrayList<>();
         for (int read = 0; read < approved.size(); read += Poll.BATCH_SIZE) {
             view.ledger()
-                    .query(new Poll.BatchOf(view.poll(), read / Poll.BATCH_SIZE + 1))
+                    .query(new BatchOf(view.poll(), read / Poll.BATCH_SIZE + 1))
                     .ifPresent(batch -> list.addAll(batch.credentials()));
         }
         require(
-                list.size() == approved.size() && RecordJson.hash(RecordJson.points(list)).equals(approved.hash()),
+                list.size() == approved.size()
+                        && RecordJson.hash(RecordJson.points(list)).equals(approved.hash()),
                 "the credentials are not those of the terms");
         for (int place = 1; place < list.size(); place++) {
             require(list.get(place - 1).compareTo(list.get(place)) < 0, "the credentials are not ascending");
@@ -81,8 +88,8 @@ final class PollAudit {
 
     /** Where the count stands: as it was noted, or before the first ballot. */
     AuditedBallots resume(Optional<AuditedBallots> noted) {
-        AuditedBallots audited = noted.orElseGet(() ->
-                new AuditedBallots(setup.last(), setup, EncryptedTally.empty(group, terms.asked()), Bytes.EMPTY, false));
+        AuditedBallots audited = noted.orElseGet(() -> new AuditedBallots(
+                setup.last(), setup, EncryptedTally.empty(group, terms.asked()), Bytes.EMPTY, false));
         require(audited.setup().equals(setup.last()), "the election is not the one that it has audited");
         return audited;
     }
@@ -117,7 +124,7 @@ final class PollAudit {
                 .tally(RecordJson.tally(terms.asked(), audited.tally()), turnout, turnout)
                 .chain();
         require(
-                head.lastEvent().map(Poll.LastEvent::hash).equals(Optional.of(closed.last())),
+                head.lastEvent().map(LastEvent::hash).equals(Optional.of(closed.last())),
                 "the tally is not the sum of the ballots that it has audited");
         return new AuditedBallots(audited.setup(), audited.chain(), audited.tally(), audited.used(), true);
     }

@@ -9,10 +9,20 @@ import java.util.Set;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
+import org.tallystick.contracts.poll.PollRecords.ElectionOf;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TallyOf;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Announce;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.contracts.poll.internal.Decryptions;
 import org.tallystick.contracts.poll.internal.Election;
@@ -68,9 +78,9 @@ final class PollDuty extends ServiceTask {
 
     /** Empty unless the trustee's own organisation has named its account: the consent of another is not its own. */
     private Optional<PollView> viewOf(Head head) throws InterruptedException {
-        Terms terms = ledger.query(new Poll.TermsOf(poll));
+        Terms terms = ledger.query(new TermsOf(poll));
         Set<String> organisations = ledger.organisations();
-        List<Poll.Seat> seats = ledger.query(new Poll.SeatsOf(poll)).stream()
+        List<Seat> seats = ledger.query(new SeatsOf(poll)).stream()
                 .filter(seat -> organisations.contains(seat.organisation()))
                 .toList();
         awaitsConsent = seats.isEmpty() && terms.trustees().stream().anyMatch(organisations::contains);
@@ -84,10 +94,10 @@ final class PollDuty extends ServiceTask {
     private Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
         Instant now = ledger.now();
         Phase phase = view.head().phase();
-        if (!now.isBefore(view.head().deadline().at()) && !now.isBefore(ledger.query(new Poll.DeadlineOf(poll, now)))) {
-            return Optional.of(new Poll.Close(poll));
+        if (!now.isBefore(view.head().deadline().at()) && !now.isBefore(ledger.query(new DeadlineOf(poll, now)))) {
+            return Optional.of(new Close(poll));
         }
-        Optional<Poll.Announce> result = phase == Phase.CLOSED ? result(view) : Optional.empty();
+        Optional<Announce> result = phase == Phase.CLOSED ? result(view) : Optional.empty();
         if (result.isPresent()) {
             return Optional.of(result.get());
         }
@@ -95,16 +105,18 @@ final class PollDuty extends ServiceTask {
     }
 
     /** No secret is at stake here, so it takes election and tally as the contract has them. */
-    private Optional<Poll.Announce> result(PollView view) throws InterruptedException {
+    private Optional<Announce> result(PollView view) throws InterruptedException {
         List<Message> decryptions = view.messages(Step.DECRYPTION);
         Terms terms = view.terms();
         if (decryptions.size() < terms.threshold() || decryptions.size() == decryptionsTried) {
             return Optional.empty();
         }
-        Poll.FixedElection fixed = ledger.query(new Poll.ElectionOf(poll)).orElseThrow();
+        FixedElection fixed = ledger.query(new ElectionOf(poll)).orElseThrow();
         Election election = new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.asked());
-        Decryptions tally = new Decryptions(Group.unmetered(), election, ledger.query(new Poll.TallyOf(poll)).orElseThrow());
-        Optional<Poll.Announce> result = new ResultSearch(tally, terms.threshold(), view.head().turnout()).among(decryptions);
+        Decryptions tally = new Decryptions(
+                Group.unmetered(), election, ledger.query(new TallyOf(poll)).orElseThrow());
+        Optional<Announce> result =
+                new ResultSearch(tally, terms.threshold(), view.head().turnout()).among(decryptions);
         if (result.isEmpty()) {
             decryptionsTried = decryptions.size();
         }
@@ -116,14 +128,15 @@ final class PollDuty extends ServiceTask {
         try {
             ledger.call(call);
         } catch (LedgerException failure) {
-            if (head().filter(now -> now.phase() == seen.phase() && now.attempt() == seen.attempt()).isPresent()) {
+            if (head().filter(now -> now.phase() == seen.phase() && now.attempt() == seen.attempt())
+                    .isPresent()) {
                 throw failure;
             }
         }
     }
 
     private Optional<Head> head() throws InterruptedException {
-        return ledger.query(new Poll.HeadOf(poll));
+        return ledger.query(new HeadOf(poll));
     }
 
     @Override
@@ -149,7 +162,11 @@ final class PollDuty extends ServiceTask {
     Optional<DutyFigures> figures() {
         return served.isPresent() || awaitsConsent
                 ? Optional.of(new DutyFigures(
-                        awaitsConsent, holder.isLost(), isFailing(), served.map(head -> Math.max(0, head.turnout() - holder.audited())).orElse(0)))
+                        awaitsConsent,
+                        holder.isLost(),
+                        isFailing(),
+                        served.map(head -> Math.max(0, head.turnout() - holder.audited()))
+                                .orElse(0)))
                 : Optional.empty();
     }
 }

@@ -3,10 +3,10 @@ package org.tallystick.ballot.internal.trustee;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.model.Bytes;
@@ -27,7 +27,7 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
     }
 
     List<Message> messages(Step step) throws InterruptedException {
-        return ledger.query(new Poll.MessagesOf(poll(), head.attempt(), step));
+        return ledger.query(new MessagesOf(poll(), head.attempt(), step));
     }
 
     boolean hasSent(Step step) throws InterruptedException {
@@ -52,7 +52,8 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
     List<Bytes> verificationKeys(List<Bytes> certificates, List<Bytes> commitments) throws InterruptedException {
         return checked(
                 Step.VERIFICATION_KEY,
-                (sender, body) -> ceremony().isVerificationKey(sender, certificates.get(sender - 1), commitments, body));
+                (sender, body) ->
+                        ceremony().isVerificationKey(sender, certificates.get(sender - 1), commitments, body));
     }
 
     /** What each dealer has sealed for this trustee. */
@@ -70,7 +71,8 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
         List<Bytes> bodies = messages(step).stream().map(Message::body).toList();
         AuditFailure.require(
                 bodies.size() == terms.trustees().size()
-                        && IntStream.range(0, bodies.size()).allMatch(place -> check.accepts(place + 1, bodies.get(place))),
+                        && IntStream.range(0, bodies.size())
+                                .allMatch(place -> check.accepts(place + 1, bodies.get(place))),
                 "a message of the step " + step + " is false or missing");
         return bodies;
     }

@@ -3,16 +3,16 @@ package org.tallystick.ballot.internal.trustee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.TrusteeRecords.Announce;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.internal.Decryptions;
 
 /** Finds trustees whose decryptions give counts. A factor can be wrong although its proof holds, so it tries every subset. */
 record ResultSearch(Decryptions tally, int threshold, int turnout) {
     /** Empty if no threshold of these decryptions, which are in the order of their trustees, gives counts. */
-    Optional<Poll.Announce> among(List<Message> decryptions) {
+    Optional<Announce> among(List<Message> decryptions) {
         for (int subset = 0; subset < 1 << decryptions.size(); subset++) {
-            Optional<Poll.Announce> result =
+            Optional<Announce> result =
                     Integer.bitCount(subset) == threshold ? resultOf(select(decryptions, subset)) : Optional.empty();
             if (result.isPresent()) {
                 return result;
@@ -21,11 +21,17 @@ record ResultSearch(Decryptions tally, int threshold, int turnout) {
         return Optional.empty();
     }
 
-    private Optional<Poll.Announce> resultOf(List<Message> decryptions) {
+    private Optional<Announce> resultOf(List<Message> decryptions) {
         List<Integer> trustees = decryptions.stream().map(Message::trustee).toList();
-        return tally.counts(tally.interpolate(trustees, decryptions.stream().map(Message::body).toList()), turnout)
-                .map(counts -> new Poll.Announce(
-                        tally.election().uuid(), trustees, counts.stream().map(Math::toIntExact).toList()));
+        return tally.counts(
+                        tally.interpolate(
+                                trustees,
+                                decryptions.stream().map(Message::body).toList()),
+                        turnout)
+                .map(counts -> new Announce(
+                        tally.election().uuid(),
+                        trustees,
+                        counts.stream().map(Math::toIntExact).toList()));
     }
 
     private static List<Message> select(List<Message> all, int bits) {

@@ -76,7 +76,10 @@ final class SeedFiles {
         OwnerOnlyFile.directory(directory);
         write(use);
         TrusteeSeed made = TrusteeSeed.random();
-        OwnerOnlyFile.create(seed, draft, out -> out.write(Bytes.utf8(made.text(SecretAccess.granted())).toArray()));
+        OwnerOnlyFile.create(
+                seed,
+                draft,
+                out -> out.write(Bytes.utf8(made.text(SecretAccess.granted())).toArray()));
         return new Kept(made, use);
     }
 

@@ -6,8 +6,13 @@ import java.util.Optional;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.BallotsOf;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Complain;
+import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Bytes;
@@ -47,7 +52,7 @@ final class SeedHolder {
         isLost = turn.isEmpty() || !ownsCertificate(turn.get());
         if (isLost) {
             return phase == Phase.CEREMONY
-                    ? Optional.of(new Poll.Complain(view.poll(), view.head().attempt(), view.trustee(), view.trustee()))
+                    ? Optional.of(new Complain(view.poll(), view.head().attempt(), view.trustee(), view.trustee()))
                     : Optional.empty();
         }
         return switch (phase) {
@@ -63,7 +68,8 @@ final class SeedHolder {
         Optional<SeedFiles.Kept> kept = files.read();
         if (kept.isPresent() && kept.get().notes().attempt() >= attempt) {
             SeedNotes notes = kept.get().notes();
-            AuditFailure.require(notes.terms().equals(view.head().terms()), "the terms are not those that were approved");
+            AuditFailure.require(
+                    notes.terms().equals(view.head().terms()), "the terms are not those that were approved");
             AuditFailure.require(notes.attempt() == attempt, "the ledger is back at an earlier attempt");
             return kept;
         } else if (view.head().phase() == Phase.CEREMONY && !view.hasSent(Step.CERTIFICATE)) {
@@ -73,7 +79,8 @@ final class SeedHolder {
     }
 
     private static TrusteeSecrets secretsOf(SeedFiles.Kept kept, PollView view) {
-        return new TrusteeSecrets(kept.seed(), view.terms().trustees().size(), view.terms().threshold(), view.trustee());
+        return new TrusteeSecrets(
+                kept.seed(), view.terms().trustees().size(), view.terms().threshold(), view.trustee());
     }
 
     private static boolean ownsCertificate(CeremonyTurn turn) throws InterruptedException {
@@ -84,7 +91,7 @@ final class SeedHolder {
     }
 
     private Optional<Call<?>> endorsement(PollView view) throws InterruptedException {
-        Poll.CredentialList list = view.terms().credentials();
+        CredentialList list = view.terms().credentials();
         if (view.head().listed() < list.size() || view.hasSent(Step.ENDORSEMENT)) {
             return Optional.empty();
         }
@@ -92,14 +99,14 @@ final class SeedHolder {
             audit(view).checkCredentials();
             hasCheckedCredentials = true;
         }
-        return Optional.of(new Poll.Endorse(view.poll(), view.trustee(), list.hash()));
+        return Optional.of(new Endorse(view.poll(), view.trustee(), list.hash()));
     }
 
     private Optional<Call<?>> count(CeremonyTurn turn, SeedNotes notes) throws IOException, InterruptedException {
         PollView view = turn.view();
         PollAudit own = audit(view);
         AuditedBallots ballots = own.resume(notes.audited());
-        List<Bytes> page = view.ledger().query(new Poll.BallotsOf(view.poll(), ballots.count()));
+        List<Bytes> page = view.ledger().query(new BallotsOf(view.poll(), ballots.count()));
         if (!page.isEmpty()) {
             ballots = own.add(ballots, page);
         }
@@ -112,7 +119,8 @@ final class SeedHolder {
         }
         audited = ballots.count();
         return decrypts
-                ? Optional.of(new Poll.Decrypt(view.poll(), view.trustee(), turn.keyShare().decrypt(own.election(), ballots.tally())))
+                ? Optional.of(new Decrypt(
+                        view.poll(), view.trustee(), turn.keyShare().decrypt(own.election(), ballots.tally())))
                 : Optional.empty();
     }
 

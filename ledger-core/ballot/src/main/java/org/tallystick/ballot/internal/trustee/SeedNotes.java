@@ -27,7 +27,8 @@ record SeedNotes(Hash terms, int attempt, Optional<AuditedBallots> audited) {
 
     /** Ends with a checksum. */
     Bytes toBytes() {
-        CanonicalWriter out = new CanonicalWriter(MAX_BYTES).u8(VERSION).hash(terms).i32(attempt);
+        CanonicalWriter out =
+                new CanonicalWriter(MAX_BYTES).u8(VERSION).hash(terms).i32(attempt);
         audited.ifPresent(ballots -> out.hash(ballots.setup())
                 .hash(ballots.chain().last())
                 .u64(ballots.chain().length())

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.tallystick.api.Metrics;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.internal.runtime.ServiceTask;
 
 /** Takes one step for each poll that is unfinished or has left a seed. A poll that fails holds up no other. */
@@ -45,9 +47,9 @@ public final class TrusteeRound extends ServiceTask {
 
     private List<String> unfinished() throws InterruptedException {
         List<String> polls = new ArrayList<>();
-        List<Poll.Head> page;
+        List<Head> page;
         do {
-            page = ledger.query(new Poll.Unfinished(polls.isEmpty() ? "" : polls.get(polls.size() - 1)));
+            page = ledger.query(new Unfinished(polls.isEmpty() ? "" : polls.get(polls.size() - 1)));
             page.forEach(head -> polls.add(head.poll()));
         } while (page.size() == Poll.MAX_PAGE);
         return polls;
@@ -67,6 +69,8 @@ public final class TrusteeRound extends ServiceTask {
 
     /** The figures of all polls together. For any thread. */
     public List<Metrics.Series> metrics() {
-        return DutyFigures.series(duties.values().stream().flatMap(duty -> duty.figures().stream()).toList());
+        return DutyFigures.series(duties.values().stream()
+                .flatMap(duty -> duty.figures().stream())
+                .toList());
     }
 }
