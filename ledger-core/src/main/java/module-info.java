@@ -81,7 +81,11 @@ module org.tallystick.core {
     exports org.tallystick.internal.files to
             org.tallystick.anchor,
             org.tallystick.ballot,
+            org.tallystick.node,
             org.tallystick.storage;
+    exports org.tallystick.internal.http to
+            org.tallystick.anchor,
+            org.tallystick.ballot;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;
     exports org.tallystick.internal.node to

@@ -50,6 +50,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     @CsvSource({
         "model,    ''",
         "internal.files, ''",
+        "internal.http, model",
         "crypto,   model internal.files",
         "internal.brake, model",
         "codec,    model crypto internal.brake",

@@ -1,0 +1,180 @@
+package org.tallystick.internal.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
+
+/**
+ * Asks a server that may be hostile: the whole exchange has a time limit, the answer has a size limit, and a redirect
+ * is not followed. Messages name only the host, since the rest of an address often holds a password or an API key.
+ *
+ * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17. That class limits single
+ * reads only, so each exchange has a thread of its own, which the caller can leave behind.
+ */
+public final class BoundedHttp {
+    private static final String PROBLEM = "application/problem+json";
+
+    private final String purpose;
+    private final int maxAnswerBytes;
+    private final int timeoutMillis;
+
+    /** A response. Unless the status is 200, the body is empty or a problem document (RFC 9457). */
+    public record Answer(int status, Bytes body) {}
+
+    private record Content(String type, Bytes bytes) {}
+
+    /** @param purpose names the threads */
+    public BoundedHttp(String purpose, int maxAnswerBytes, Duration timeout) {
+        this.purpose = purpose;
+        this.maxAnswerBytes = maxAnswerBytes;
+        this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+    }
+
+    /** Whether an address has a host, and the scheme http or https. */
+    public static boolean canReach(URI address) {
+        return address.getHost() != null && ("http".equals(address.getScheme()) || "https".equals(address.getScheme()));
+    }
+
+    /** The part of an address that may stand in a message. */
+    public static String hostOf(URI address) {
+        return address.getHost() + (address.getPort() < 0 ? "" : ":" + address.getPort());
+    }
+
+    /** Gets a resource. A user and password in the address are sent by basic authentication. */
+    public Answer get(URI address) throws IOException {
+        return ask(address, Optional.empty());
+    }
+
+    /** Posts once; otherwise as {@link #get}. */
+    public Answer post(URI address, String contentType, byte[] request) throws IOException {
+        return ask(address, Optional.of(new Content(contentType, Bytes.wrap(request))));
+    }
+
+    private Answer ask(URI address, Optional<Content> request) throws IOException {
+        Exchange exchange = new Exchange(address);
+        FutureTask<Answer> answer = new FutureTask<>(() -> exchange.run(request));
+        Thread thread = new Thread(answer, "tallystick-" + purpose + "-" + address.getHost());
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            Answer whole = answer.get(timeoutMillis, TimeUnit.MILLISECONDS);
+            thread.join();
+            return whole;
+        } catch (ExecutionException e) {
+            throw new IOException(hostOf(address) + " gave no answer: " + reason(e.getCause()), e.getCause());
+        } catch (TimeoutException e) {
+            exchange.abandon();
+            throw new IOException(hostOf(address) + " gave no answer: timed out after " + timeoutMillis + " ms", e);
+        } catch (InterruptedException e) {
+            exchange.abandon();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + hostOf(address));
+        }
+    }
+
+    private static String reason(Throwable failure) {
+        return SafeText.line(failure.getClass() == IOException.class ? failure.getMessage() : failure.toString(), 200);
+    }
+
+    /** One request and its answer. */
+    private final class Exchange {
+        private final URI address;
+        private final HttpURLConnection connection;
+        private volatile boolean readingBody;
+        private volatile boolean abandoned;
+
+        Exchange(URI address) throws IOException {
+            this.address = address;
+            this.connection = (HttpURLConnection) address.toURL().openConnection();
+        }
+
+        Answer run(Optional<Content> request) throws IOException {
+            try {
+                prepare();
+                if (request.isPresent()) {
+                    send(request.get());
+                }
+                requireWanted();
+                int status = connection.getResponseCode();
+                readingBody = true;
+                if (status == HttpURLConnection.HTTP_OK) {
+                    return new Answer(status, read(connection.getInputStream()));
+                }
+                InputStream problem = PROBLEM.equals(connection.getContentType()) ? connection.getErrorStream() : null;
+                return new Answer(status, problem == null ? Bytes.EMPTY : read(problem));
+            } finally {
+                connection.disconnect();
+            }
+        }
+
+        /** Closing would wait for a read of the body; that read ends the exchange itself when it returns. */
+        void abandon() {
+            abandoned = true;
+            try {
+                if (!readingBody) {
+                    connection.disconnect();
+                }
+            } catch (RuntimeException closedMeanwhile) {
+                // The JDK's connection is not safe for two threads; the exchange has just closed it itself.
+            }
+        }
+
+        private void prepare() {
+            connection.setConnectTimeout(timeoutMillis);
+            connection.setReadTimeout(timeoutMillis);
+            connection.setInstanceFollowRedirects(false);
+            connection.setUseCaches(false);
+            connection.setRequestProperty("Accept", "*/*");
+            connection.setRequestProperty("Connection", "close");
+            if (address.getUserInfo() != null) {
+                byte[] user = address.getUserInfo().getBytes(StandardCharsets.UTF_8);
+                connection.setRequestProperty(
+                        "Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+            }
+        }
+
+        private void send(Content request) throws IOException {
+            connection.setDoOutput(true);
+            connection.setFixedLengthStreamingMode(
+                    request.bytes().size()); // else the JDK repeats a failed POST unasked
+            connection.setRequestProperty("Content-Type", request.type());
+            try (OutputStream output = connection.getOutputStream()) {
+                requireWanted();
+                output.write(request.bytes().toArray());
+            }
+        }
+
+        private Bytes read(InputStream input) throws IOException {
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            byte[] buffer = new byte[8192];
+            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
+                requireWanted();
+                body.write(buffer, 0, count);
+                if (body.size() > maxAnswerBytes) {
+                    throw new IOException("more than " + maxAnswerBytes + " bytes");
+                }
+            }
+            return Bytes.wrap(body.toByteArray());
+        }
+
+        private void requireWanted() throws IOException {
+            if (abandoned) {
+                throw new IOException("abandoned");
+            }
+        }
+    }
+}

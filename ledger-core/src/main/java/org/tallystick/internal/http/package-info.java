@@ -1,0 +1,2 @@
+/** Requests to HTTP servers that may be hostile. */
+package org.tallystick.internal.http;
