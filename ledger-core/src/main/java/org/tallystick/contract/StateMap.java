@@ -101,6 +101,11 @@ public final class StateMap<K, V> {
         return values.encode(value);
     }
 
+    /** The reverse of {@link #encode}, for a value in a proof. */
+    public V decode(Bytes encoded) throws MalformedException {
+        return values.decode(encoded);
+    }
+
     /** The table's place among those of its contract, from 1. */
     int number() {
         return number;

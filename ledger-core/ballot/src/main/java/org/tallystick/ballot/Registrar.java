@@ -1,0 +1,148 @@
+package org.tallystick.ballot;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.ballot.internal.relay.VoterCodes;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Batch;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.ListCredentials;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.runtime.ServiceAnswers;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+
+/**
+ * Makes voters' codes, and puts their public credentials on the ledger. An instance has only those credentials, sorted, so it knows
+ * neither codes nor their order. The caller keeps the codes, hands them out, and destroys them at the close. Immutable.
+ */
+public final class Registrar {
+    private final String poll;
+    private final List<Bytes> credentials;
+    private final List<Batch> batches;
+    private final CredentialList list;
+
+    private Registrar(String poll, List<Bytes> sorted) {
+        this.poll = poll;
+        this.credentials = sorted;
+        this.batches = Batch.chain(sorted);
+        this.list = new CredentialList(
+                sorted.size(),
+                RecordJson.hash(RecordJson.points(sorted)),
+                batches.get(0).link());
+    }
+
+    /** A random id for a poll. Credentials depend on it, so it comes first. */
+    public static String newPollId() {
+        return VoterCodes.digitsOf(randomHash(JdkProvider.random()));
+    }
+
+    /**
+     * Random codes of 128 bits, as {@code XXXXX-XXXXXX-XXXXX-XXXXXX}.
+     *
+     * @param count from 1 to {@link Poll#MAX_CREDENTIALS}
+     */
+    public static List<String> newCodes(int count) {
+        requireSize(count);
+        SecureRandom random = JdkProvider.random();
+        return Stream.generate(() -> code(randomHash(random))).limit(count).toList();
+    }
+
+    /**
+     * The code that a secret gives.
+     *
+     * @param secret random, used for this one code, and never derived from a key that outlasts the poll
+     */
+    public static String code(Hash secret) {
+        return VoterCodes.parse(VoterCodes.digitsOf(secret));
+    }
+
+    /**
+     * The list of these codes in a poll. It takes a multiplication on the curve for each, on the calling thread.
+     *
+     * @throws IllegalArgumentException if a code is malformed or stands twice, or there are none or too many
+     */
+    public static Registrar of(String poll, List<String> codes) {
+        requireSize(codes.size());
+        return ofCredentials(
+                poll,
+                codes.stream().map(code -> VoterCodes.credentialOf(poll, code)).toList());
+    }
+
+    /** The same from the {@link #credentials} of an earlier instance, in any order. The contract checks that they are keys. */
+    public static Registrar ofCredentials(String poll, List<Bytes> credentials) {
+        requireSize(credentials.size());
+        List<Bytes> sorted = credentials.stream().distinct().sorted().toList();
+        if (sorted.size() < credentials.size()) {
+            throw new IllegalArgumentException("a code stands twice in the list");
+        }
+        return new Registrar(poll, sorted);
+    }
+
+    private static void requireSize(int count) {
+        if (count < 1 || count > Poll.MAX_CREDENTIALS) {
+            throw new IllegalArgumentException("a poll has 1 to " + Poll.MAX_CREDENTIALS + " codes, not " + count);
+        }
+    }
+
+    private static Hash randomHash(SecureRandom random) {
+        byte[] bytes = new byte[Hash.SIZE];
+        random.nextBytes(bytes);
+        return Hash.of(bytes);
+    }
+
+    /** The poll's id. */
+    public String poll() {
+        return poll;
+    }
+
+    /** The public credentials, ascending. */
+    public List<Bytes> credentials() {
+        return credentials;
+    }
+
+    /** What the poll's terms say of this list. */
+    public CredentialList list() {
+        return list;
+    }
+
+    /** The calls that put the list on the ledger, in their order. A head's {@code listed} says how many credentials it has. */
+    public List<ListCredentials> calls() {
+        return batches.stream().map(batch -> new ListCredentials(poll, batch)).toList();
+    }
+
+    /**
+     * Sends the {@link #calls} that the proposed poll still lacks, one a block, and waits for each. After a failure call it again;
+     * several accounts may do so at once.
+     *
+     * @param sender needs no role; its organisation's quota pays
+     * @throws LedgerException if the terms name another list, or a call does not succeed
+     */
+    public void upload(Ledger ledger, AccountClient sender) throws InterruptedException {
+        if (!ledger.state().queryHere(new TermsOf(poll)).credentials().equals(list)) {
+            throw new LedgerException("the terms of the poll " + poll + " name another list of credentials");
+        }
+        int listed = listedOn(ledger);
+        while (listed < list.size()) {
+            Batch next = batches.get(listed / Poll.BATCH_SIZE);
+            CallResult<Void> result = ServiceAnswers.await(sender.call(new ListCredentials(poll, next)));
+            int before = listed;
+            listed = listedOn(ledger);
+            if (listed == before) { // else this call or that of another sender has succeeded
+                result.resultOrThrow();
+            }
+        }
+    }
+
+    private int listedOn(Ledger ledger) {
+        return ledger.state().queryHere(new HeadOf(poll)).orElseThrow().listed();
+    }
+}

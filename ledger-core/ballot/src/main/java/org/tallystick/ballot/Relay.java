@@ -1,0 +1,200 @@
+package org.tallystick.ballot;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Metrics;
+import org.tallystick.ballot.internal.relay.BallotIntake;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.AllPolls;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Bytes;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * Submits the ballots of voters, who have no account. It checks each ballot first, so a false one costs the ledger nothing. Add it to
+ * a node before the gateway, which then serves all polls to the public under {@code /relay/}.
+ *
+ * <p>A relay can withhold a ballot, but can neither read nor change it. It stores and logs nothing about a voter. Proofs are checked
+ * on one thread of its own. Safe for use by several threads.
+ */
+public final class Relay implements LedgerService {
+    private static final int MAX_OTHERS = 15;
+    private static final int MAX_IDS = 1_000;
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
+    private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)*/?");
+
+    private final Function<Ledger, AccountClient> account;
+    private final List<URI> others;
+    private final String contract = new Poll().id().name();
+    private final AtomicLongArray verdicts = new AtomicLongArray(Verdict.values().length);
+    private volatile Optional<Started> started = Optional.empty();
+
+    private record Started(Ledger ledger, NodeRuntime threads, BallotIntake intake) {}
+
+    /** What a relay says of a ballot. It is only its word: a voter believes the proof of the credential's row. */
+    public enum Verdict {
+        RECORDED("the ledger has this ballot"),
+        UNKNOWN_POLL("the ledger has no such poll"),
+        MALFORMED("this is no ballot of this poll"),
+        NOT_OPEN_YET("the poll is not open yet"),
+        CLOSED("the poll takes no more ballots"),
+        NOT_LISTED("the code is not on the poll's list"),
+        ALREADY_USED("the code has cast another ballot, and the first is final"),
+        FALSE_SIGNATURE("the ballot is not signed with its code"),
+        FALSE_PROOF("the ballot does not prove that it follows the rules"),
+        TOO_MANY_TRIES("this relay has had too many false ballots of the code; try another relay"),
+        STOPPED("polls are stopped for now; send the same ballot again later"),
+        BUSY("the ballot is not known to be recorded; send the same one again, here or to another relay");
+
+        private final String meaning;
+
+        Verdict(String meaning) {
+            this.meaning = meaning;
+        }
+
+        /** An English sentence, without a full stop. */
+        public String meaning() {
+            return meaning;
+        }
+    }
+
+    /**
+     * Makes a relay, without starting it.
+     *
+     * @param account submits the ballots; it needs no role, and its organisation's quota pays. Asked once, at the start
+     * @param others the gateways of up to 15 other relays, as {@code https://HOST[:PORT][/PREFIX]}, which a page tries next
+     * @throws IllegalArgumentException for another form of address, or more of them
+     */
+    public Relay(Function<Ledger, AccountClient> account, List<URI> others) {
+        this.account = Objects.requireNonNull(account, "account");
+        this.others = List.copyOf(others);
+        if (others.size() > MAX_OTHERS || !others.stream().allMatch(Relay::isGateway)) {
+            throw new IllegalArgumentException(
+                    "expected at most " + MAX_OTHERS + " addresses such as https://HOST[:PORT][/PREFIX]");
+        }
+    }
+
+    static boolean isGateway(URI address) {
+        return BoundedHttp.canReach(address)
+                && PATH.matcher(address.getRawPath()).matches()
+                && Stream.of(address.getRawUserInfo(), address.getRawQuery(), address.getRawFragment())
+                        .allMatch(Objects::isNull);
+    }
+
+    /** The gateways of the other relays. */
+    public List<URI> others() {
+        return others;
+    }
+
+    @Override
+    public synchronized void start(Ledger ledger) {
+        if (started.isPresent()) {
+            throw new IllegalStateException("this relay has been started; make another");
+        }
+        AccountClient sender = account.apply(ledger);
+        NodeRuntime threads =
+                new SystemRuntime("tallystick-" + ledger.nodeId().shortHex() + "-relay", (thread, thrown) -> {});
+        BallotIntake intake = new BallotIntake(
+                ledger.state()::queryHere,
+                ledger::now,
+                threads.serial("proofs"),
+                cast -> sender.call(cast).thenApply(CallResult::resultOrThrow));
+        started = Optional.of(new Started(ledger, threads, intake));
+    }
+
+    private Started running() {
+        return started.orElseThrow(
+                () -> new IllegalStateException("the relay has not been started; pass it to LedgerBuilder.service"));
+    }
+
+    /**
+     * Checks and submits a binary ballot; sending it again is harmless. The caller's thread reads a few rows and checks one
+     * signature, so a caller that serves the public must share that thread fairly, as the gateway does.
+     *
+     * @return completes when the ballot is final or refused; with {@link Verdict#BUSY} when that is not known
+     * @throws org.tallystick.model.LedgerException when the node is closed or has failed
+     */
+    public CompletableFuture<Verdict> cast(String poll, Bytes ballot) {
+        CompletableFuture<Verdict> verdict = knows(poll)
+                ? running().intake().cast(poll, ballot)
+                : CompletableFuture.completedFuture(Verdict.UNKNOWN_POLL);
+        return verdict.thenApply(reached -> {
+            verdicts.incrementAndGet(reached.ordinal());
+            return reached;
+        });
+    }
+
+    /** Whether the ledger has a poll with this id. Reads the state on the caller's thread. */
+    public boolean knows(String poll) {
+        return ID.matcher(poll).matches()
+                && hasContract()
+                && running().ledger().state().queryHere(new HeadOf(poll)).isPresent();
+    }
+
+    /**
+     * The ids of up to 1,000 polls, in the ledger's order. Reads the state on the caller's thread.
+     *
+     * @param after the last id of the previous answer; empty at first
+     */
+    public List<String> polls(String after) {
+        List<String> ids = new ArrayList<>();
+        boolean hasMore = hasContract();
+        while (hasMore && ids.size() < MAX_IDS) {
+            String last = ids.isEmpty() ? after : ids.get(ids.size() - 1);
+            List<Head> page = running().ledger().state().queryHere(new AllPolls(last));
+            page.forEach(head -> ids.add(head.poll()));
+            hasMore = page.size() == Poll.MAX_PAGE;
+        }
+        return ids;
+    }
+
+    private boolean hasContract() {
+        return running().ledger().state().schemas().containsKey(contract);
+    }
+
+    /** Says why valid ballots have not reached the ledger in the last minute. */
+    @Override
+    public List<String> warnings() {
+        return started.flatMap(parts -> parts.intake().warning()).stream().toList();
+    }
+
+    /** The ballots by their verdicts, as {@code tallystick_relay_ballots_total}. */
+    @Override
+    public List<Metrics.Series> metrics() {
+        return Stream.of(Verdict.values())
+                .map(verdict -> new Metrics.Series(
+                        "tallystick_relay_ballots_total",
+                        Metrics.MetricType.COUNTER,
+                        "Ballots that the relay has answered",
+                        "",
+                        Map.of("verdict", verdict.name().toLowerCase(Locale.ROOT)),
+                        (double) verdicts.get(verdict.ordinal())))
+                .toList();
+    }
+
+    /** Answers the ballots that wait with {@link Verdict#BUSY}; those that were submitted may still become final. */
+    @Override
+    public synchronized void close() {
+        started.ifPresent(parts -> {
+            parts.intake().close();
+            parts.threads().close();
+        });
+    }
+}

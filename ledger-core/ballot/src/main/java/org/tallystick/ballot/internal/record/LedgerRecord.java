@@ -1,0 +1,169 @@
+package org.tallystick.ballot.internal.record;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.PollRecords.BallotOf;
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.LastEvent;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.QuestionResult;
+import org.tallystick.contracts.poll.PollRecords.Result;
+import org.tallystick.contracts.poll.PollRecords.TallyOf;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.Question;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.Decryptions;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.contracts.poll.internal.KeyCeremony;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+
+/**
+ * Reads the Belenios record of a poll from the ledger's rows, event by event. A row that a head counts never changes, so the state
+ * may move on meanwhile. It checks no proof. For one thread at a time.
+ */
+public final class LedgerRecord {
+    private final Group group = Group.unmetered();
+    private final PollQueries ledger;
+    private final Terms terms;
+    private final Bytes electionJson;
+    private final Election election;
+    private EventChain chain = EventChain.EMPTY;
+
+    /** @param poll whose election is fixed */
+    public LedgerRecord(PollQueries ledger, Overview poll) {
+        this.ledger = ledger;
+        this.terms = poll.terms();
+        this.electionJson = poll.election().orElseThrow().json();
+        this.election = electionOf(poll);
+    }
+
+    /** What the ballots of a poll are bound to, once its election is fixed. */
+    public static Election electionOf(Overview poll) {
+        FixedElection fixed = poll.election().orElseThrow();
+        return new Election(
+                poll.terms().poll(),
+                Sha256.hash(fixed.json()),
+                fixed.key(),
+                poll.terms().asked());
+    }
+
+    /** The number of events that have been read. The first is the setup, and the ballots follow it. */
+    public long events() {
+        return chain.length();
+    }
+
+    /**
+     * The files of the next event; none after the last event of the head. After an exception the same event is next again.
+     *
+     * @param head the same as before, or a later one
+     * @throws LedgerException if a row is absent, or the rows do not lead to the head's last event
+     */
+    public List<ArchiveEntry> next(Head head) {
+        LastEvent last = head.lastEvent().orElseThrow();
+        if (chain.length() > last.height()) {
+            return List.of();
+        }
+        List<ArchiveEntry> entries = new ArrayList<>();
+        EventChain.Step step;
+        if (chain.length() == 0) {
+            step = setup(head, entries);
+        } else if (chain.length() <= head.turnout()) {
+            step = ballot((int) chain.length(), entries);
+        } else {
+            step = afterBallots(head, (int) chain.length() - head.turnout() - 1);
+        }
+        if (chain.length() == last.height() && !step.chain().last().equals(last.hash())) {
+            throw new LedgerException("the rows of the poll " + terms.poll() + " do not lead to its last event");
+        }
+        entries.addAll(ArchiveEntry.of(step));
+        chain = step.chain();
+        return entries;
+    }
+
+    private EventChain.Step setup(Head head, List<ArchiveEntry> entries) {
+        KeyCeremony ceremony = new KeyCeremony(group, terms.trustees().size(), terms.threshold());
+        ArchiveEntry trustees = ArchiveEntry.data(ceremony.json(
+                ofAllTrustees(head, Step.CERTIFICATE),
+                ofAllTrustees(head, Step.POLYNOMIAL),
+                ofAllTrustees(head, Step.VERIFICATION_KEY)));
+        List<Bytes> credentials = new ArrayList<>();
+        for (int number = 1; credentials.size() < head.listed(); number++) {
+            credentials.addAll(present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number)
+                    .credentials());
+        }
+        ArchiveEntry list = ArchiveEntry.data(RecordJson.points(credentials));
+        entries.addAll(List.of(new ArchiveEntry(false, electionJson), trustees, list));
+        return EventChain.setup(election.hash(), Sha256.hash(trustees.content()), Sha256.hash(list.content()));
+    }
+
+    private EventChain.Step ballot(int number, List<ArchiveEntry> entries) {
+        Bytes ballot = present(ledger.ask(new BallotOf(terms.poll(), number)), "ballot " + number);
+        Election.Written written = present(election.write(group, ballot), "canonical ballot " + number);
+        entries.add(ArchiveEntry.data(written.json()));
+        return chain.ballot(written.tracker());
+    }
+
+    /** @param place from 0: the end of the ballots, the tally, each decryption that was used, the result */
+    private EventChain.Step afterBallots(Head head, int place) {
+        if (place == 0) {
+            return chain.endBallots();
+        }
+        Bytes tally = present(ledger.ask(new TallyOf(terms.poll())), "tally");
+        if (place == 1) {
+            return chain.tally(RecordJson.tally(election.questions(), tally), head.turnout(), head.turnout());
+        }
+        Result result = present(head.result(), "result");
+        if (place - 2 < result.trustees().size()) {
+            int trustee = result.trustees().get(place - 2);
+            Bytes decryption = bodyOf(trustee, messages(head, Step.DECRYPTION));
+            return chain.decryption(trustee, new Decryptions(group, election, tally).json(decryption));
+        }
+        return chain.result(RecordJson.result(election.questions(), countsIn(result)));
+    }
+
+    private List<Long> countsIn(Result result) {
+        List<Long> counts = new ArrayList<>();
+        for (int place = 0; place < election.questions().size(); place++) {
+            Question question = election.questions().get(place);
+            QuestionResult counted = result.questions().get(place);
+            if (question.blank()) {
+                counts.add((long) counted.blank());
+            }
+            counted.votes().forEach(votes -> counts.add((long) votes));
+        }
+        return counts;
+    }
+
+    private List<Bytes> ofAllTrustees(Head head, Step step) {
+        List<Message> messages = messages(head, step);
+        List<Bytes> bodies = new ArrayList<>();
+        for (int trustee = 1; trustee <= terms.trustees().size(); trustee++) {
+            bodies.add(bodyOf(trustee, messages));
+        }
+        return bodies;
+    }
+
+    private List<Message> messages(Head head, Step step) {
+        return ledger.ask(new MessagesOf(terms.poll(), head.attempt(), step));
+    }
+
+    private Bytes bodyOf(int trustee, List<Message> messages) {
+        Optional<Message> own =
+                messages.stream().filter(sent -> sent.trustee() == trustee).findFirst();
+        return present(own, "message of trustee " + trustee).body();
+    }
+
+    private <T> T present(Optional<T> row, String what) {
+        return row.orElseThrow(() -> new LedgerException("the poll " + terms.poll() + " has no " + what));
+    }
+}

@@ -1,0 +1,253 @@
+package org.tallystick.ballot.internal.relay;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.tallystick.api.RevertedException;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.ballot.internal.record.LedgerRecord;
+import org.tallystick.ballot.internal.record.PollQueries;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
+import org.tallystick.contracts.poll.PollRecords.BallotOf;
+import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.TooLate;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterId;
+import org.tallystick.contracts.poll.PollRecords.VoterOf;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.internal.BallotBox;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
+
+/**
+ * Judges ballots, the cheapest check first: size, list, time, signature, and last the proofs. Thread-safe.
+ *
+ * <p>Credentials are public, so nothing is held against one before its signature has passed. After that it has one place in the
+ * queue, and {@link #MAX_FALSE_BALLOTS} tries. So a stranger costs one signature check a request, and a voter a few checks of proofs.
+ */
+public final class BallotIntake {
+    /** The signed ballots of one credential whose proofs may fail. The page never makes one. */
+    static final int MAX_FALSE_BALLOTS = 3;
+
+    /** The ballots that wait for their proofs or for the ledger. */
+    static final int MAX_UNDER_WAY = 256;
+
+    /** How long nothing is submitted after the ledger has refused a valid ballot, since each try costs work and quota. */
+    static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private static final Duration WARNING_TIME = Duration.ofMinutes(1);
+    private static final int MAX_POLLS = 32;
+
+    private final PollQueries ledger;
+    private final InstantSource clock;
+    private final Executor proofThread;
+    private final Function<Cast, CompletableFuture<?>> submit;
+
+    // Guarded by this. The first two forget what was used least recently.
+    private final Map<String, Rules> rulesByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<VoterId, Integer> falseBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<VoterId, Waiting> underWay = new HashMap<>();
+    private Optional<Setback> setback = Optional.empty();
+    private boolean closed;
+
+    /** What never changes about a poll once its election is fixed. */
+    private record Rules(BallotBox box, int ballotSize, Instant opens) {}
+
+    private record Waiting(Bytes ballot, CompletableFuture<Verdict> verdict) {}
+
+    /** The last time that the ledger did not take a valid ballot. */
+    private record Setback(Instant at, Verdict verdict, String cause) {
+        boolean isWithin(Duration time, Instant now) {
+            return !now.isBefore(at) && now.isBefore(at.plus(time));
+        }
+    }
+
+    /** @param submit completes when the call has succeeded, and otherwise fails as {@code CallResult.resultOrThrow} does */
+    public BallotIntake(
+            PollQueries ledger,
+            InstantSource clock,
+            Executor proofThread,
+            Function<Cast, CompletableFuture<?>> submit) {
+        this.ledger = ledger;
+        this.clock = clock;
+        this.proofThread = proofThread;
+        this.submit = submit;
+    }
+
+    /** Judges a ballot for a poll that exists. All checks before the proofs run on the caller's thread. */
+    public CompletableFuture<Verdict> cast(String poll, Bytes ballot) {
+        Head head = ledger.ask(new HeadOf(poll)).orElseThrow();
+        if (head.lastEvent().isEmpty()) {
+            return CompletableFuture.completedFuture(head.phase().isOver() ? Verdict.CLOSED : Verdict.NOT_OPEN_YET);
+        }
+        Rules rules = rulesOf(poll);
+        return verdictBeforeProofs(head, rules, ballot)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> enqueue(new Cast(poll, ballot), rules.box()));
+    }
+
+    private Rules rulesOf(String poll) {
+        synchronized (this) {
+            Rules known = rulesByPoll.get(poll);
+            if (known != null) {
+                return known;
+            }
+        }
+        Overview overview = ledger.ask(new OverviewOf(poll));
+        Election election = LedgerRecord.electionOf(overview);
+        Rules rules = new Rules(
+                new BallotBox(Group.unmetered(), election),
+                Election.ballotSize(election.questions()),
+                overview.terms().opens());
+        synchronized (this) {
+            rulesByPoll.put(poll, rules);
+            trim(rulesByPoll, MAX_POLLS);
+        }
+        return rules;
+    }
+
+    /** A ballot that is recorded is answered also after the close, since its sender may have missed the first answer. */
+    private Optional<Verdict> verdictBeforeProofs(Head head, Rules rules, Bytes ballot) {
+        if (ballot.size() != rules.ballotSize()) {
+            return Optional.of(Verdict.MALFORMED);
+        }
+        Optional<Voter> voter = ledger.ask(new VoterOf(head.poll(), Election.credential(ballot)));
+        if (voter.isEmpty()) {
+            return Optional.of(Verdict.NOT_LISTED);
+        } else if (voter.get().vote().isPresent()) {
+            int number = voter.get().vote().get().number();
+            boolean isSame = ledger.ask(new BallotOf(head.poll(), number)).equals(Optional.of(ballot));
+            return Optional.of(isSame ? Verdict.RECORDED : Verdict.ALREADY_USED);
+        }
+        Instant now = clock.instant();
+        if (head.phase() != Phase.OPEN || !now.isBefore(ledger.ask(new DeadlineOf(head.poll(), now)))) {
+            return Optional.of(Verdict.CLOSED);
+        } else if (now.isBefore(rules.opens())) {
+            return Optional.of(Verdict.NOT_OPEN_YET);
+        }
+        return rules.box()
+                .checkSignature(ballot)
+                .fault()
+                .map(fault -> fault == PollFault.SIGNATURE ? Verdict.FALSE_SIGNATURE : Verdict.MALFORMED);
+    }
+
+    private CompletableFuture<Verdict> enqueue(Cast cast, BallotBox box) {
+        VoterId voter = new VoterId(cast.poll(), Election.credential(cast.ballot()));
+        Waiting waiting = new Waiting(cast.ballot(), new CompletableFuture<>());
+        Instant now = clock.instant();
+        synchronized (this) {
+            Waiting earlier = underWay.get(voter);
+            if (earlier != null && earlier.ballot().equals(cast.ballot())) {
+                return earlier.verdict();
+            }
+            Optional<Verdict> refusal = refusalOf(voter, now);
+            if (refusal.isPresent()) {
+                return CompletableFuture.completedFuture(refusal.get());
+            }
+            underWay.put(voter, waiting);
+        }
+        CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, box, waiting), proofThread)
+                .thenCompose(verdict -> verdict)
+                .exceptionally(this::verdictAfter)
+                .whenComplete((verdict, fault) -> finish(voter, waiting, fault == null ? verdict : Verdict.BUSY));
+        return waiting.verdict();
+    }
+
+    private synchronized Optional<Verdict> refusalOf(VoterId voter, Instant now) {
+        if (falseBallots.getOrDefault(voter, 0) >= MAX_FALSE_BALLOTS) {
+            return Optional.of(Verdict.TOO_MANY_TRIES);
+        } else if (closed || underWay.containsKey(voter) || underWay.size() >= MAX_UNDER_WAY) {
+            return Optional.of(Verdict.BUSY);
+        }
+        return setback.filter(last -> last.isWithin(PAUSE, now)).map(Setback::verdict);
+    }
+
+    private CompletableFuture<Verdict> checkAndSubmit(Cast cast, BallotBox box, Waiting waiting) {
+        if (waiting.verdict().isDone()) { // the relay is closing
+            return waiting.verdict();
+        } else if (box.check(cast.ballot()).fault().isPresent()) {
+            return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
+        }
+        return submit.apply(cast).thenApply(number -> Verdict.RECORDED);
+    }
+
+    /** The ledger can have moved on since the checks. Any other failure is not the voter's, and would hit the next ballot too. */
+    private Verdict verdictAfter(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Reason reason =
+                cause instanceof RevertedException reverted ? reverted.reason().orElse(null) : null;
+        if (reason instanceof AlreadyUsed) {
+            return Verdict.ALREADY_USED;
+        } else if (reason instanceof TooLate || reason instanceof WrongPhase) {
+            return Verdict.CLOSED;
+        } else if (reason instanceof TooEarly) {
+            return Verdict.NOT_OPEN_YET;
+        }
+        Verdict verdict = reason instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY;
+        Setback latest = new Setback(clock.instant(), verdict, SafeText.line(String.valueOf(cause.getMessage())));
+        synchronized (this) {
+            setback = Optional.of(latest);
+        }
+        return verdict;
+    }
+
+    private void finish(VoterId voter, Waiting waiting, Verdict verdict) {
+        synchronized (this) {
+            underWay.remove(voter);
+            if (verdict == Verdict.FALSE_PROOF) {
+                falseBallots.merge(voter, 1, Integer::sum);
+                trim(falseBallots, Poll.MAX_CREDENTIALS);
+            }
+        }
+        waiting.verdict().complete(verdict);
+    }
+
+    private static void trim(Map<?, ?> byAge, int max) {
+        if (byAge.size() > max) {
+            byAge.remove(byAge.keySet().iterator().next());
+        }
+    }
+
+    /** For the operator, if a valid ballot has not reached the ledger in the last minute. */
+    public Optional<String> warning() {
+        Optional<Setback> last;
+        synchronized (this) {
+            last = closed ? Optional.empty() : setback;
+        }
+        return last.filter(found -> found.isWithin(WARNING_TIME, clock.instant()))
+                .map(found -> "The relay could not record a valid ballot: " + found.cause()
+                        + ". Voters are sent to other relays; check that its account is admitted and has quota.");
+    }
+
+    /** Answers all that waits, and takes no more. */
+    public void close() {
+        List<Waiting> waiting;
+        synchronized (this) {
+            closed = true;
+            waiting = List.copyOf(underWay.values());
+        }
+        waiting.forEach(ballot -> ballot.verdict().complete(Verdict.BUSY));
+    }
+}

@@ -1,0 +1,130 @@
+package org.tallystick.ballot.internal.relay;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterOf;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+
+/** The requests to one relay, which may be hostile. Whatever it does wrong is an {@link IOException}. Thread-safe. */
+public final class RelayLink {
+    private static final int MAX_ANSWER_BYTES = 16 << 20;
+
+    /** Longer than a gateway waits for a ballot to become final. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final BoundedHttp http = new BoundedHttp("voter", MAX_ANSWER_BYTES, TIMEOUT);
+    private final Poll contract = new Poll();
+    private final URI gateway;
+
+    /** A value that held after the block of a height. */
+    public record Proven<T>(T value, long height) {}
+
+    /** @param gateway the address without {@code /relay} */
+    public RelayLink(URI gateway) {
+        this.gateway = gateway;
+    }
+
+    /** The genesis, if it has this chain id. */
+    public Genesis genesis(Hash chainId) throws IOException {
+        try {
+            Genesis genesis = GenesisCodec.decode(Bytes.fromHex(member(get("/v1/genesis"), "encoded")));
+            if (!GenesisCodec.chainId(genesis).equals(chainId)) {
+                throw failure("serves another ledger");
+            }
+            return genesis;
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw failure("has sent no genesis");
+        }
+    }
+
+    public Proven<Overview> overview(String poll, LightClient ledger) throws IOException {
+        return prove(pathOf(poll) + "/record.proof", new OverviewOf(poll), ledger);
+    }
+
+    public Proven<Optional<Voter>> voter(String poll, Bytes credential, LightClient ledger) throws IOException {
+        return prove(pathOf(poll) + "/voters/" + credential.toHex(), new VoterOf(poll, credential), ledger);
+    }
+
+    /** The relay's word on a ballot. An answer that is no verdict, such as a proxy's, is {@link Verdict#BUSY}. */
+    public Verdict cast(String poll, Bytes ballot) throws IOException {
+        BoundedHttp.Answer answer =
+                http.post(address(pathOf(poll) + "/ballots"), "application/octet-stream", ballot.toArray());
+        return answer.status() == HttpURLConnection.HTTP_OK ? Verdict.RECORDED : verdictIn(answer);
+    }
+
+    private <T> Proven<T> prove(String path, Query<T> query, LightClient ledger) throws IOException {
+        VerificationResult result =
+                ledger.verify(get(path + "?since=" + ledger.trusted().config().epoch()));
+        if (!(result instanceof VerificationResult.Verified verified)) {
+            throw failure("has sent a false proof: " + ((VerificationResult.Rejected) result).message());
+        }
+        try {
+            return new Proven<>(
+                    verified.answer(contract, query), verified.proof().subject().height());
+        } catch (ContractRevert | LedgerException e) {
+            throw failure("has sent the proof of other rows");
+        }
+    }
+
+    private Bytes get(String path) throws IOException {
+        BoundedHttp.Answer answer = http.get(address(path));
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            boolean isUnknown = verdictIn(answer) == Verdict.UNKNOWN_POLL;
+            throw failure(isUnknown ? "knows no such poll" : "answers with the status " + answer.status());
+        }
+        return answer.body();
+    }
+
+    private static Verdict verdictIn(BoundedHttp.Answer problem) {
+        String reason = member(problem.body(), "reason");
+        return Stream.of(Verdict.values())
+                .filter(verdict -> verdict.name().equals(reason))
+                .findFirst()
+                .orElse(Verdict.BUSY);
+    }
+
+    /** Empty unless the bytes are a JSON object with such a text. */
+    private static String member(Bytes json, String name) {
+        try {
+            JsonNode member = JsonText.parse(json.toArray()).members().get(name);
+            return member == null ? "" : member.text();
+        } catch (MalformedException e) {
+            return "";
+        }
+    }
+
+    private static String pathOf(String poll) {
+        return "/polls/" + URLEncoder.encode(poll, StandardCharsets.UTF_8);
+    }
+
+    private URI address(String path) {
+        return URI.create(gateway.toString().replaceFirst("/$", "") + "/relay" + path);
+    }
+
+    private IOException failure(String what) {
+        return new IOException(BoundedHttp.hostOf(gateway) + " " + what);
+    }
+}

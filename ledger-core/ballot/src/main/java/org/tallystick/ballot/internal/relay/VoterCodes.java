@@ -1,0 +1,56 @@
+package org.tallystick.ballot.internal.relay;
+
+import java.util.regex.Pattern;
+import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.secret.SecretPoint;
+import org.tallystick.ballot.internal.secret.SecretScalar;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** A voter's code: 22 characters of Base58 in the form {@code XXXXX-XXXXXX-XXXXX-XXXXXX}. No message here repeats one. */
+public final class VoterCodes {
+    private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final int LENGTH = 22;
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]");
+    private static final Pattern CHARACTERS = Pattern.compile("[" + BASE58 + "]{" + LENGTH + "}");
+
+    private VoterCodes() {}
+
+    /** The last 22 digits of a number in Base58. Of 256 random bits they keep 128, without a bias that could be measured. */
+    public static String digitsOf(Hash number) {
+        byte[] rest = number.toBytes().toArray();
+        StringBuilder digits = new StringBuilder();
+        while (digits.length() < LENGTH) {
+            int remainder = 0;
+            for (int place = 0; place < rest.length; place++) {
+                int dividend = remainder << Byte.SIZE | Byte.toUnsignedInt(rest[place]);
+                rest[place] = (byte) (dividend / BASE58.length());
+                remainder = dividend % BASE58.length();
+            }
+            digits.append(BASE58.charAt(remainder));
+        }
+        return digits.reverse().toString();
+    }
+
+    /**
+     * A code with its dashes in place, from one with any spaces and dashes.
+     *
+     * @throws IllegalArgumentException if it cannot be a code
+     */
+    public static String parse(String typed) {
+        String plain = SEPARATORS.matcher(typed).replaceAll("");
+        if (!CHARACTERS.matcher(plain).matches()) {
+            throw new IllegalArgumentException(
+                    "a code has " + LENGTH + " letters and digits, none of them 0, O, I or l");
+        }
+        return String.join(
+                "-", plain.substring(0, 5), plain.substring(5, 11), plain.substring(11, 16), plain.substring(16));
+    }
+
+    /** The public credential of a code in a poll. The time on the curve does not depend on the code. */
+    public static Bytes credentialOf(String poll, String code) {
+        SecretScalar secret =
+                SecretScalar.reduce(BallotMaker.secretOf(poll, parse(code)).toArray());
+        return Bytes.wrap(SecretPoint.generatorTimes(secret).encode());
+    }
+}
