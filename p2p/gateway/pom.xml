@@ -28,6 +28,10 @@
       <artifactId>tallystick-anchor</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-ballot</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -104,6 +108,7 @@
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
                     <include>org.tallystick:tallystick-anchor</include>
+                    <include>org.tallystick:tallystick-ballot</include>
                     <include>org.tallystick:tallystick-contracts</include>
                     <include>io.netty</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>

@@ -33,7 +33,8 @@ import org.tallystick.model.LedgerException;
  * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.
  *
  * <p>Only health and the files of the page are public. All else is for governors, for the accounts named with {@link #reader},
- * and for those with the role {@link #ROLE} or a {@link #readerRole}. Lists come from the node's {@link Projection}.
+ * and for those with the role {@link #ROLE} or a {@link #readerRole}. Lists come from the node's {@link Projection}. If the
+ * node has the service {@code Relay}, the polls are public too, under {@code /relay/}.
  *
  * <p>A gateway can be started once. After that the methods that configure it throw {@link IllegalStateException}, and the others
  * may be called on any thread.

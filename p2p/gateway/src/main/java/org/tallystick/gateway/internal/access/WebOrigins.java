@@ -10,7 +10,7 @@ public final class WebOrigins {
     /** Scheme and authority, then the path prefix as group 1. No part of the prefix begins with a point. */
     private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@]+((?:/[\\w~-][\\w.~-]*)*)/?");
 
-    private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics)(/.*)?");
+    private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics|relay)(/.*)?");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|\\[::1]");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;

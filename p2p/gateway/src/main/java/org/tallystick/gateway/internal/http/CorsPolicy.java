@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
+import org.tallystick.gateway.internal.routes.RelayRoutes;
 
-/** Decides which sites' pages may call the gateway, and tells their browsers so (CORS). Immutable. */
+/** Decides which sites' pages may call the gateway (CORS) and which sites its pages may call, and tells browsers so. Immutable. */
 final class CorsPolicy {
     private static final Pattern PAGE_PATHS = Pattern.compile("/|/index\\.html|/app/(.*\\.html)?");
     private static final Pattern HEADER_NAMES = Pattern.compile("[\\w, -]{1,1000}");
@@ -21,10 +23,23 @@ final class CorsPolicy {
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofMinutes(10);
 
     private final Set<String> allowedOrigins;
+    private final String contentPolicy;
 
-    /** @param allowedOrigins the other sites that may call, each as {@link WebOrigins#origin} returns it */
-    CorsPolicy(Set<String> allowedOrigins) {
+    /**
+     * @param allowedOrigins the other sites that may call, each as {@link WebOrigins#origin} returns it
+     * @param otherRelays all that the gateway's own pages may call beside the gateway
+     */
+    CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays) {
         this.allowedOrigins = Set.copyOf(allowedOrigins);
+        this.contentPolicy =
+                "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'"
+                        + otherRelays.stream().map(relay -> " " + relay + "/").collect(Collectors.joining())
+                        + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+    }
+
+    /** The content security policy of the gateway's pages. */
+    String contentPolicy() {
+        return contentPolicy;
     }
 
     /**
@@ -35,16 +50,17 @@ final class CorsPolicy {
     void requireAllowed(HttpRequest head, List<URI> gatewayAddresses) {
         String origin = head.headers().get("origin");
         boolean isAllowed = origin == null ? !isEmbeddedByAnotherSite(head) : isAllowed(origin, gatewayAddresses);
-        if (!isAllowed && !asksForPublicDocument(head)) {
+        if (!isAllowed && !isOpenToAllSites(head)) {
             throw new HttpProblem(
                     HttpStatus.FORBIDDEN, "FOREIGN_ORIGIN", "pages of other sites may not call this gateway");
         }
     }
 
-    /** Such a document is the same for all readers, so a wallet on any site may read it. */
-    private static boolean asksForPublicDocument(HttpRequest head) {
-        return head.method().equals(HttpMethod.GET)
-                && GatewayAddresses.pathOf(head).startsWith(ApplicationRoute.DOCUMENTS);
+    /** Public documents and the relay know no reader, so a wallet or a voter's page on any site may use them. */
+    private static boolean isOpenToAllSites(HttpRequest head) {
+        String path = GatewayAddresses.pathOf(head);
+        return path.startsWith(RelayRoutes.PREFIX + "/")
+                || (head.method().equals(HttpMethod.GET) && path.startsWith(ApplicationRoute.DOCUMENTS));
     }
 
     /** Links, images and scripts send no {@code Origin}. Another site may link to a page, and may use nothing else. */
@@ -62,16 +78,15 @@ final class CorsPolicy {
     /** Adds the CORS headers to a response, if its request has come from another site that may call. */
     void addHeaders(HttpRequest head, HttpHeaders response) {
         String origin = head.headers().get("origin", "");
-        if (asksForPublicDocument(head)) {
+        if (isOpenToAllSites(head)) {
             response.set("access-control-allow-origin", "*");
+        } else if (allowedOrigins.contains(origin)) {
+            response.set("access-control-allow-origin", origin);
+            response.add("vary", "origin");
+        } else {
             return;
         }
-        if (!allowedOrigins.contains(origin)) {
-            return;
-        }
-        response.set("access-control-allow-origin", origin);
         response.set("access-control-expose-headers", "retry-after");
-        response.add("vary", "origin");
         if (head.method().equals(HttpMethod.OPTIONS)) {
             // Frameworks and tracers add headers of their own, so every well-formed list is allowed.
             String wanted = head.headers().get("access-control-request-headers", "");

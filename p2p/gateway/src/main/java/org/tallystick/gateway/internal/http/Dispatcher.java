@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.GatewayReply;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -25,6 +26,7 @@ import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.gateway.internal.shares.GroupWorkers;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -65,6 +67,8 @@ final class Dispatcher {
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
         workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
+        workers.put(RouteWorker.BALLOTS, new FairWorker("ballots", runtime, budgets));
+        workers.put(RouteWorker.DOWNLOADS, new FairWorker("downloads", runtime, budgets));
         workers.put(RouteWorker.PACKAGING, new FairWorker("packaging", runtime, budgets));
         workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
     }
@@ -108,11 +112,11 @@ final class Dispatcher {
         });
     }
 
-    /** Health and files are never refused. Nor is a request that may be urgent: its handler decides. */
+    /** Health, files and voters are never refused. Nor is a request that may be urgent: its handler decides. */
     private void requireBudget(AdmittedRequest admitted) {
         boolean hasBudget = budgets.allows(admitted.request().payer());
         admitted.progress().setHadBudget(hasBudget);
-        if (!hasBudget && !admitted.route().isPublic() && !mayBeUrgent(admitted)) {
+        if (!hasBudget && !admitted.route().servesAll() && !mayBeUrgent(admitted)) {
             throw budgets.exhausted();
         }
     }
@@ -133,6 +137,11 @@ final class Dispatcher {
                 ? CompletableFuture.supplyAsync(step, Runnable::run)
                 : admitted.request().queue(workers.get(worker), step);
         forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
+    }
+
+    /** Reads the next piece of a download, at the cost of its payer. The piece after the last is empty. */
+    CompletableFuture<Bytes> nextPiece(AdmittedRequest admitted, Download download) {
+        return admitted.request().queue(workers.get(RouteWorker.DOWNLOADS), download::nextPiece);
     }
 
     /**

@@ -7,11 +7,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics.Series;
+import org.tallystick.ballot.Relay;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.openapi.OpenApiRoute;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
@@ -26,6 +28,7 @@ import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
 import org.tallystick.gateway.internal.routes.PageFiles;
 import org.tallystick.gateway.internal.routes.ProofRoutes;
+import org.tallystick.gateway.internal.routes.RelayRoutes;
 import org.tallystick.gateway.internal.routes.ReleaseRoutes;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteTable;
@@ -96,6 +99,8 @@ public final class GatewayServer {
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
+        Optional<RelayRoutes> relay = ledger.service(Relay.class).map(found -> new RelayRoutes(ledger, found));
+        relay.ifPresent(found -> routes.addAll(found.routes()));
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
         if (settings.application().isPresent()) {
             ApplicationRoute application =
@@ -106,7 +111,8 @@ public final class GatewayServer {
 
         Dispatcher dispatcher =
                 new Dispatcher(table, readers, budgets, () -> ledger.head().height(), runtime);
-        CorsPolicy cors = new CorsPolicy(settings.origins());
+        CorsPolicy cors = new CorsPolicy(
+                settings.origins(), relay.map(RelayRoutes::others).orElse(List.of()));
         HeadReader headReader = new HeadReader(addresses, cors, settings.proxies());
         IntSupplier maxTransactionBytes = () -> ledger.config().parameters().maxTransactionBytes();
         SizeLimits sizes =

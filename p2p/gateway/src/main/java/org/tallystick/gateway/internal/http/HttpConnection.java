@@ -11,13 +11,16 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
+import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.GatewayReply;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
@@ -26,6 +29,7 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.SubmitRoute;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
@@ -63,7 +67,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         DELAYING,
         /** Writes a whole answer. */
         WRITING,
-        /** Writes events until the connection ends. */
+        /** Writes events or a download until the connection ends. */
         STREAMING,
         /** Has written its last answer. */
         LINGERING
@@ -261,6 +265,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         try {
             if (reply instanceof EventStream stream) {
                 beginStream(incoming, stream);
+            } else if (reply instanceof Download download) {
+                beginDownload(incoming, download);
             } else {
                 sendAnswer(incoming, (HttpAnswer) reply);
             }
@@ -271,16 +277,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     /**
      * A public answer needs no memory of its own, since all clients share the bytes of a file. It is never refused, so a client
-     * without budget gets it late; but not as the first answer on a connection, which may be for a probe.
+     * without budget gets it late; but not as the first answer on a connection, which may be for a probe. A large answer of an
+     * open route is late in the same way.
      */
     private void sendAnswer(IncomingRequest incoming, HttpAnswer answer) {
-        boolean isPublic = incoming.admitted()
-                .filter(admitted -> admitted.route().isPublic())
-                .isPresent();
+        Optional<Route> route = incoming.admitted().map(AdmittedRequest::route);
+        boolean isPublic = route.filter(Route::isPublic).isPresent();
+        boolean isLargeAndOpen =
+                route.filter(Route::servesAll).isPresent() && answer.body().size() > GatewayPlaces.FREE_BYTES;
         if (!isPublic) {
             lease.holdBytes(answer.body().size());
-            write(answer);
-        } else if (hasAnswered && !services.budgets().allows(payer())) {
+        }
+        if ((isPublic || isLargeAndOpen) && hasAnswered && !services.budgets().allows(payer())) {
             writeLate(answer);
         } else {
             write(answer);
@@ -309,9 +317,24 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         StreamFollower started =
                 new StreamFollower(stream, incoming.admitted().orElseThrow(), channel, lease, services);
         follower = Optional.of(started);
-        writer.beginStream(incoming.head());
+        writer.beginStream(incoming.head(), MediaTypes.EVENT_STREAM, Map.of());
         enter(ConnectionStage.STREAMING);
         started.wake();
+    }
+
+    /** Each piece has the time of a whole answer, so a slow line gets through and a stalled one does not. */
+    private void beginDownload(IncomingRequest incoming, Download download) {
+        lease.settle();
+        lease.holdStream();
+        writer.beginStream(incoming.head(), download.mediaType(), download.headers());
+        AdmittedRequest admitted = incoming.admitted().orElseThrow();
+        Supplier<CompletableFuture<Bytes>> pieces = () -> {
+            enter(ConnectionStage.STREAMING);
+            return incoming.head().method().equals(HttpMethod.HEAD)
+                    ? CompletableFuture.completedFuture(Bytes.EMPTY)
+                    : services.dispatcher().nextPiece(admitted, download);
+        };
+        writer.writePieces(pieces, this::abort);
     }
 
     private void writeLate(HttpAnswer answer) {

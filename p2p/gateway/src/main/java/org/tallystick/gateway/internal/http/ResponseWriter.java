@@ -3,6 +3,7 @@ package org.tallystick.gateway.internal.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -14,23 +15,28 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpStatus;
-import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
 
 /**
  * Writes the responses of one connection. A body goes out piece by piece, each when the socket has taken the last, so a client
  * that does not read holds a copy of one piece only. Only on the connection's thread.
  */
 final class ResponseWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseWriter.class);
     private static final int MAX_PIECE_BYTES = 16 << 10;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
-    private static final String CONTENT_SECURITY_POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
-                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private final Channel channel;
     private final CorsPolicy cors;
@@ -48,10 +54,11 @@ final class ResponseWriter {
         channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
 
-    /** Writes the head of an event stream, and tells proxies not to buffer what follows. */
-    void beginStream(HttpRequest head) {
+    /** Writes the head of an event stream or a download, and tells proxies not to buffer what follows. */
+    void beginStream(HttpRequest head, String mediaType, Map<String, String> headers) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        addCommonHeaders(Optional.of(head), response.headers(), MediaTypes.EVENT_STREAM);
+        addCommonHeaders(Optional.of(head), response.headers(), mediaType);
+        headers.forEach(response.headers()::set);
         boolean knowsChunks = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // nginx speaks 1.0 by default
         HttpUtil.setTransferEncodingChunked(response, knowsChunks);
         HttpUtil.setKeepAlive(response, false);
@@ -84,6 +91,30 @@ final class ResponseWriter {
         writeBody(answer.body(), 0, onWritten);
     }
 
+    /**
+     * Writes the body of a stream up to its empty piece, and closes the channel.
+     *
+     * @param abort runs when a piece cannot be made; the client must not take what it has for the whole
+     */
+    void writePieces(Supplier<CompletableFuture<Bytes>> pieces, Runnable abort) {
+        BiConsumer<Bytes, Throwable> onPiece = (piece, fault) -> {
+            if (fault != null) {
+                LOG.debug("a download ends early", SafeText.thrown(fault));
+                abort.run();
+            } else if (piece.size() == 0) {
+                channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
+            } else {
+                channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece.toArray())))
+                        .addListener(write -> {
+                            if (write.isSuccess()) {
+                                writePieces(pieces, abort);
+                            }
+                        });
+            }
+        };
+        pieces.get().whenCompleteAsync(onPiece, channel.eventLoop());
+    }
+
     private void writeBody(Bytes body, int offset, Runnable onWritten) {
         int size = Math.min(MAX_PIECE_BYTES, body.size() - offset);
         boolean isLast = offset + size == body.size();
@@ -113,7 +144,7 @@ final class ResponseWriter {
         headers.set("cache-control", headers.get("cache-control", "no-store"));
         headers.set("x-content-type-options", "nosniff");
         if (!mediaType.endsWith("json")) {
-            headers.set("content-security-policy", CONTENT_SECURITY_POLICY);
+            headers.set("content-security-policy", cors.contentPolicy());
         }
         head.ifPresent(request -> cors.addHeaders(request, headers));
     }

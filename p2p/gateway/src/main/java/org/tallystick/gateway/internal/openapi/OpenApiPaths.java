@@ -33,6 +33,7 @@ final class OpenApiPaths {
             Map.entry("since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0"),
             Map.entry("above", "Passes over the anchors of at most this many blocks; default: 0"),
             Map.entry("from", "A height, or the id of the last message that was handled; default: the next block"),
+            Map.entry("ballots", "Ends the record after this many ballots; default: the whole record"),
             Map.entry("compare", "The hash of code on the ledger with which the jar is compared"),
             Map.entry("about", "The account of the person that it is about; default: the sender"),
             Map.entry("keptFor", "The responsible organisation; default: that of this node"),
@@ -62,14 +63,15 @@ final class OpenApiPaths {
     }
 
     void add(Route route, TypedOperation typed) {
-        List<Object> security = route.isPublic() ? List.of() : List.of(Map.of(SECURITY_SCHEME, List.of()));
+        List<Object> security = route.servesAll() ? List.of() : List.of(Map.of(SECURITY_SCHEME, List.of()));
         JsonMembers operation = JsonMembers.of("operationId", operationNames.take(typed.wantedId(), ""))
                 .and("summary", route.description().summary())
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
         boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD))
                 || route.description().requestBody().equals(Optional.of(JarForm.class));
-        String mediaType = takesForm ? MediaTypes.FORM : MediaTypes.JSON;
+        boolean takesBytes = route.description().requestBody().equals(Optional.of(byte[].class));
+        String mediaType = takesForm ? MediaTypes.FORM : takesBytes ? MediaTypes.BINARY : MediaTypes.JSON;
         typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));
         operation.and("responses", responses(route.description(), typed.answer()));
 

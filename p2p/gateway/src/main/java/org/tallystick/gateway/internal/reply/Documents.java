@@ -89,6 +89,20 @@ public final class Documents {
     /** The genesis in its canonical encoding and as the text of a genesis file. */
     public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
 
+    // The relay of polls
+
+    /** The bytes of the genesis, whose hash is the chain id. */
+    public record EncodedGenesis(Hash chainId, Bytes encoded) {}
+
+    /** The ids of polls, on the gateway's word. */
+    public record PollIds(List<String> polls) {}
+
+    /** The addresses of other relays of this ledger. */
+    public record OtherRelays(List<String> relays) {}
+
+    /** The gateway's word that the ledger has a ballot. Only the proof of its row shows that. */
+    public record BallotAnswer(String outcome) {}
+
     // Accounts and transactions
 
     /** An account; {@code keys} is empty while it has only its first key. */

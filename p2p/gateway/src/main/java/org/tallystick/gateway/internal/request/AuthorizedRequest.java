@@ -54,6 +54,11 @@ public record AuthorizedRequest(
         return MultipartForm.parse(contentType, Bytes.wrap(progress.takeBody()), maxParts);
     }
 
+    /** The unchecked bytes of the body, whatever type the client has declared. A body can be taken only once. */
+    public Bytes takeBytes() {
+        return Bytes.wrap(progress.takeBody());
+    }
+
     /**
      * The unchecked bytes of the body. A body can be taken only once.
      *

@@ -65,7 +65,7 @@ public final class NodeRoutes {
     }
 
     /** A probe waits for no worker. It reports the health, with the status 503 unless the health is good enough. */
-    private Route probe(Route.RouteBuilder route, Predicate<Health> isGoodEnough) {
+    Route probe(Route.RouteBuilder route, Predicate<Health> isGoodEnough) {
         return route.access(RouteAccess.PUBLIC)
                 .on(RouteWorker.INLINE)
                 .mayAnswer(HttpStatus.SERVICE_UNAVAILABLE, "The node is not well")

@@ -103,7 +103,8 @@ public final class ProofRoutes {
         return lookup.orElseThrow().toBytes();
     }
 
-    private Bytes prove(ProofRequest claim, RequestParameters parameters) {
+    /** The proof file, from the epoch that the parameter {@code since} names. */
+    Bytes prove(ProofRequest claim, RequestParameters parameters) {
         long sinceEpoch = parameters.number("since", 0, Integer.MAX_VALUE).orElse(0L);
         ProofResult result = ledger.prove(claim.since(sinceEpoch)).join();
         if (result instanceof ProofResult.Pruned pruned) {

@@ -68,6 +68,11 @@ public record Route(
         return access == RouteAccess.PUBLIC;
     }
 
+    /** Whether it serves a client that has neither signed in nor any budget. */
+    public boolean servesAll() {
+        return isPublic() || access == RouteAccess.OPEN;
+    }
+
     /** Collects the parts of a route. Id, access and worker are required; a method {@code answer…} completes the route. */
     public static final class RouteBuilder {
         private final String method;

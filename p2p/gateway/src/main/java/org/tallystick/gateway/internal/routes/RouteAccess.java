@@ -8,6 +8,11 @@ import org.tallystick.gateway.internal.request.RequestParameters;
 public enum RouteAccess {
     /** Every client, even one without budget. A statement is not looked at. */
     PUBLIC,
+    /**
+     * Every client, for work that must not be refused because of what others at its address have sent. A statement is not looked
+     * at. Without budget a request waits among the unpaid jobs of its worker, which must not be {@link RouteWorker#INLINE}.
+     */
+    OPEN,
     /** Clients that may read {@link AccessScope#ALL}. */
     ALL,
     /** Clients that may read {@link AccessScope#METRICS}. */
@@ -24,7 +29,7 @@ public enum RouteAccess {
     /** The scope that a request needs; empty on a public route. */
     Optional<AccessScope> scopeOf(RequestParameters parameters) {
         return switch (this) {
-            case PUBLIC -> Optional.empty();
+            case PUBLIC, OPEN -> Optional.empty();
             case ALL -> Optional.of(AccessScope.ALL);
             case METRICS -> Optional.of(AccessScope.METRICS);
             case CLIENT, SIGNED_IN_CLIENT -> Optional.of(AccessScope.CLIENT);

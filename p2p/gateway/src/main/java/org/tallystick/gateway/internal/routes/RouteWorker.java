@@ -10,6 +10,10 @@ public enum RouteWorker {
     QUERIES,
     /** For handlers that read the projection's database. */
     LISTS,
+    /** For the first checks of a ballot. */
+    BALLOTS,
+    /** For the pieces of a download. */
+    DOWNLOADS,
     /** For the packaging of jars, which takes seconds. */
     PACKAGING,
     /** For handlers that can wait for other nodes. This worker has threads for each group of payers. */

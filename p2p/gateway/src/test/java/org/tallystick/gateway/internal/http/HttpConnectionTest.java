@@ -52,7 +52,7 @@ class HttpConnectionTest {
         RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
         Readers readers =
                 new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
-        CorsPolicy cors = new CorsPolicy(Set.of());
+        CorsPolicy cors = new CorsPolicy(Set.of(), List.of());
         return new ConnectionServices(
                 new HeadReader(
                         new GatewayAddresses(List.of(TestRequests.GATEWAY)), cors, new TrustedProxies(List.of())),
