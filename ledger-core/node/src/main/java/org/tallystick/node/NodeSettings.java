@@ -20,6 +20,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
+import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
@@ -143,11 +144,19 @@ public final class NodeSettings implements AutoCloseable {
             node.service(new Trustee(this::client, file("seeds")));
         }
         new AnchorSettings(this).addServiceTo(node);
+        relay().ifPresent(node::service);
         loadedApplication()
                 .ifPresent(loaded -> loaded.application()
                         .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
         gateway.ifPresent(node::service);
         return node;
+    }
+
+    private Optional<Relay> relay() {
+        List<URI> others = each(Setting.OTHER_RELAYS, URI::create);
+        return flag(Setting.RELAY)
+                ? Optional.of(read(Setting.OTHER_RELAYS, text -> new Relay(this::client, others)))
+                : Optional.empty();
     }
 
     NodeKeys keys() {

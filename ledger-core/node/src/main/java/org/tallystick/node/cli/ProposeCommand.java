@@ -56,6 +56,7 @@ import picocli.CommandLine.Parameters;
             "  anchoring                          what this node needs to make anchors",
             "  notary                             the contract that notarize needs",
             "  polls                              the contract for secret ballots",
+            "  poll TERMS LIST                    a poll, with the list of poll-codes",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -218,6 +219,7 @@ final class ProposeCommand implements Remote {
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
             case "anchoring 0" -> AnchoringCommand.mandate(node);
             case "notary 0", "polls 0" -> List.of();
+            case "poll 2" -> PollCommands.proposal(node, program.file(words.get(1)), program.file(words.get(2)));
             case "mandate 0" -> MandateParts.whole(mandate(node));
             case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
             // Every change ends the epoch, even one that sets the parameters that are in force.

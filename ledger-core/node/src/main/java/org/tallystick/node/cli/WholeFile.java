@@ -1,24 +1,39 @@
 package org.tallystick.node.cli;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.tallystick.internal.files.DurableFile;
 
 /** Writes files so that a full disk or a signal leaves the old content or the new one, never a part. */
 final class WholeFile {
+    /** Each write waits for the disk, so there should be few. */
+    private static final int BUFFER_BYTES = 1 << 20;
+
     private WholeFile() {}
 
     /** Makes or replaces a file that only its owner can read. Through a link, it replaces the link's target. */
     static void write(Path file, byte[] content) throws IOException {
+        write(file, out -> out.write(content));
+    }
+
+    /** The same for content of any size. */
+    static void write(Path file, DurableFile.Content content) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw Exit.USAGE.because(file + " must be a regular file, not a pipe, device or directory");
         }
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path draft = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".tmp");
         try {
-            Files.write(draft, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            try (OutputStream out = Files.newOutputStream(draft, StandardOpenOption.WRITE, StandardOpenOption.SYNC)) {
+                BufferedOutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
+                content.writeTo(buffered);
+                buffered.flush();
+            }
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);

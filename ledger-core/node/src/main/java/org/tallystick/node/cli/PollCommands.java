@@ -1,0 +1,136 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.tallystick.ballot.PollExport;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Propose;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.node.cli.Tallystick.Local;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands of a poll's organiser. Codes are made where the command is typed, and no node ever reads them. */
+final class PollCommands {
+    private PollCommands() {}
+
+    /** The calls with which the governors themselves organise a poll. */
+    static List<Call<?>> proposal(RunningNode node, Path termsFile, Path listFile) throws IOException {
+        requireContract(node);
+        Terms terms = PollFiles.readTerms(termsFile, PollFiles.readList(listFile));
+        AccessContract.Holder governors =
+                new AccessContract.Holder(Poll.ORGANISER, GovernanceContract.ACCOUNT, terms.organiser());
+        return List.of(new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED), new Propose(terms));
+    }
+
+    private static void requireContract(RunningNode node) {
+        if (!node.ledger().state().schemas().containsKey(new Poll().id().name())) {
+            throw Exit.CONTRACTS.because(
+                    "this ledger has no polls; a governor adds them with tallystick propose polls");
+        }
+    }
+
+    @Command(
+            name = "poll-codes",
+            description = {"Make the id and the voters' codes of a new poll.", "It needs no node."})
+    static final class MakeCodes implements Local {
+        @Parameters(index = "0", paramLabel = "COUNT", description = "The number of voters, at most 100000.")
+        private int count;
+
+        @Parameters(index = "1", paramLabel = "CODES", description = "The new secret file: one code a line.")
+        private Path codesFile;
+
+        @Parameters(index = "2", paramLabel = "LIST", description = "The new public file, for propose poll.")
+        private Path listFile;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            for (Path file : List.of(codesFile, listFile)) {
+                if (Files.exists(file)) {
+                    throw new FileAlreadyExistsException(file.toString());
+                }
+            }
+            List<String> codes = Registrar.newCodes(count);
+            Registrar list = Registrar.of(Registrar.newPollId(), codes);
+            create(codesFile, codes);
+            create(listFile, PollFiles.linesOf(list));
+            String text = "The poll " + list.poll() + " has " + count + " codes.\nEach code in " + codesFile
+                    + " is a vote: hand them out unseen, and destroy the file when the poll closes.";
+            return Reply.ok(text)
+                    .with("poll", list.poll())
+                    .with("listHash", list.list().hash());
+        }
+
+        private static void create(Path file, List<String> lines) throws IOException {
+            byte[] content = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+            OwnerOnlyFile.create(file, content, JdkProvider.random());
+        }
+    }
+
+    @Command(
+            name = "poll-list",
+            description = {"Put the credentials of a proposed poll on the ledger.", "Repeating it is harmless."})
+    static final class UploadList implements Remote {
+        @CommandLine.Mixin
+        private RunningNode.Signing signing;
+
+        @Parameters(paramLabel = "LIST", description = "The public file of poll-codes.")
+        private Path listFile;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException, InterruptedException {
+            requireContract(node);
+            Registrar list = PollFiles.readList(listFile);
+            list.upload(node.ledger(), signing.at(node));
+            return Reply.ok("The ledger has all " + list.list().size() + " credentials of " + list.poll() + ".")
+                    .with("poll", list.poll());
+        }
+    }
+
+    @Command(
+            name = "poll-export",
+            description = "Write a poll's record as POLL.bel, and the ledger's proof of it as POLL.proof.")
+    static final class Export implements Remote {
+        @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
+        private String poll;
+
+        @Parameters(index = "1", paramLabel = "DIR", description = "Where to write. Earlier files are replaced.")
+        private Path directory;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            requireContract(node);
+            PollExport export = PollExport.of(node.ledger(), poll)
+                    .orElseThrow(() -> Exit.NOT_READY.because("the poll has no record, as it has not opened"));
+            Path record = Files.createDirectories(directory).resolve(poll + ".bel");
+            Path proof = directory.resolve(poll + ".proof");
+            try (InputStream in = export.open()) {
+                WholeFile.write(record, in::transferTo);
+            }
+            WholeFile.write(proof, export.proof().toBytes().toArray());
+            Head head = export.head();
+            String text = record + " has the record with " + head.turnout() + " ballots; the poll is " + head.phase()
+                    + ".\ntallystick verify-poll checks it, and with " + proof + " also that it is the ledger's.";
+            return Reply.ok(text)
+                    .with("file", record)
+                    .with("proof", proof)
+                    .with("phase", head.phase())
+                    .with("ballots", head.turnout());
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.ballot.RelayVoter;
+import org.tallystick.contracts.poll.PollRecords;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.Vote;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick.Local;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.BuiltInEngines;
+import org.tallystick.proof.LightClient;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Votes through relays, as the voter's page does. The code comes from a file, since other users can see a command line. */
+@Command(
+        name = "poll-vote",
+        description = {
+            "Cast a secret ballot; the first one is final.",
+            "Without answers it shows the questions, and whether the code has voted. It needs no node, and trusts no relay."
+        })
+final class PollVoteCommand implements Local {
+    private static final int MAX_CODE_BYTES = 100;
+
+    @Option(names = "--relay", required = true, paramLabel = "URL", description = "A gateway. Repeatable.")
+    private List<URI> gateways;
+
+    @Option(names = "--chain", required = true, paramLabel = "ID", description = "The chain id, from the letter.")
+    private Hash chainId;
+
+    @Option(names = "--code", required = true, paramLabel = "FILE", description = "Has the code; may be /dev/stdin.")
+    private Path codeFile;
+
+    @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
+    private String poll;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ANSWER",
+            description = "One for each question: numbers of options, such as 2 or 1,4,5; or none, for a blank vote.")
+    private List<String> answers = new ArrayList<>();
+
+    @Override
+    public Reply run(Tallystick program) throws IOException {
+        List<List<Integer>> choices =
+                answers.stream().map(PollVoteCommand::choicesIn).toList();
+        String code;
+        try (InputStream in = Files.newInputStream(codeFile)) {
+            code = new String(in.readNBytes(MAX_CODE_BYTES), StandardCharsets.UTF_8).strip();
+        }
+        try {
+            RelayVoter voter = new RelayVoter(gateways, lightClient());
+            return choices.isEmpty() ? show(voter, code) : received("", voter.vote(poll, code, choices));
+        } catch (RelayVoter.RefusedBallotException e) {
+            throw Exit.REJECTED.because(e.getMessage());
+        } catch (IOException e) {
+            throw Exit.UNKNOWN.because(e.getMessage() + "; without answers this command shows what the ledger has");
+        }
+    }
+
+    /** The places, from 0, of the options that an answer numbers from 1. */
+    static List<Integer> choicesIn(String answer) {
+        if (answer.equals("none")) {
+            return List.of();
+        } else if (!answer.matches("[1-9][0-9]{0,2}(,[1-9][0-9]{0,2}){0,99}")) {
+            throw Exit.USAGE.because("an answer is numbers of options from 1, with commas between them, or none");
+        }
+        return Stream.of(answer.split(","))
+                .map(number -> Integer.parseInt(number) - 1)
+                .toList();
+    }
+
+    private LightClient lightClient() throws IOException {
+        Genesis genesis = RelayVoter.genesis(gateways, chainId);
+        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
+                .orElseThrow(() -> Exit.USAGE.because("this program cannot read the certificates of that ledger"));
+        return LightClient.of(genesis, engine::finalityVerifier);
+    }
+
+    private Reply show(RelayVoter voter, String code) throws IOException {
+        Overview overview = voter.prove(poll);
+        String questions =
+                inWords(overview.terms()) + "The poll is " + overview.head().phase() + ".\n";
+        Optional<Voter> row = voter.find(poll, code);
+        if (row.isEmpty()) {
+            return Reply.of(Exit.REJECTED, questions + "The code is not on its list.")
+                    .with("listed", false);
+        }
+        return row.get()
+                .vote()
+                .map(vote -> received(questions, vote))
+                .orElseGet(() -> Reply.ok(questions + "The code has not voted.").with("listed", true));
+    }
+
+    private static Reply received(String before, Vote vote) {
+        String tracker = RelayVoter.trackerOf(vote);
+        return Reply.ok(before + "The ledger has the code's ballot, as number " + vote.number() + " with the tracker "
+                        + tracker + ".")
+                .with("listed", true)
+                .with("number", vote.number())
+                .with("tracker", tracker);
+    }
+
+    private static String inWords(Terms terms) {
+        StringBuilder text = new StringBuilder(terms.name() + "\n");
+        for (int place = 0; place < terms.questions().size(); place++) {
+            QuestionTerms question = terms.questions().get(place);
+            String count = question.min() == question.max() ? "" : question.min() + " to ";
+            text.append(question.text() + " Choose " + count + question.max() + (question.blank() ? ", or none" : ""));
+            List<PollRecords.Option> options = terms.optionsOf(place);
+            for (int option = 0; option < options.size(); option++) {
+                text.append("\n  " + (option + 1) + " " + options.get(option).text());
+            }
+            text.append('\n');
+        }
+        return text.toString();
+    }
+}
