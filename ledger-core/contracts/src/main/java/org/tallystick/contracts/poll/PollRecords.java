@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Published;
@@ -156,6 +157,7 @@ public abstract class PollRecords extends TrusteeRecords {
     public record Propose(Terms terms) implements Call<Hash> {}
 
     /** Ends a poll in which no ballot can have been cast yet; an order like {@link Propose}. */
+    @AlwaysPossible
     public record Withdraw(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
     /** Adds the next batch to the list. The terms fix every batch, so any account may send it. */

@@ -7,9 +7,12 @@ import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.ScheduledChange;
 import org.tallystick.contracts.poll.PollRecords.Batch;
 import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Deadline;
+import org.tallystick.contracts.poll.PollRecords.FlawedTerms;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.KnownPoll;
 import org.tallystick.contracts.poll.PollRecords.ListCredentials;
@@ -18,6 +21,7 @@ import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.PollId;
 import org.tallystick.contracts.poll.PollRecords.Propose;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
 import org.tallystick.contracts.poll.PollRecords.Voter;
 import org.tallystick.contracts.poll.PollRecords.VoterId;
 import org.tallystick.contracts.poll.PollRecords.Withdraw;
@@ -33,6 +37,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 
 /** What people decide about a poll: its terms, their consent, its withdrawal; and the list that the terms fix. */
 record ProposalRules(PollTables tables) {
@@ -42,6 +47,7 @@ record ProposalRules(PollTables tables) {
         long proposed = tables.mandates().get(context, context.sender()).orElse(0L) + 1;
         requireOrder(context, terms, Amount.of(proposed));
         require(tables.heads().get(context, new PollId(terms.poll())).isEmpty(), new KnownPoll());
+        require(new PollCosts(terms).fit(limits(context)), new FlawedTerms(TermsFlaw.TOO_LARGE));
         tables.mandates().put(context, context.sender(), proposed);
         tables.terms().put(context, new PollId(terms.poll()), terms);
         Hash hash = tables.hashOf(terms);
@@ -105,6 +111,15 @@ record ProposalRules(PollTables tables) {
         Head head = tables.head(context, poll);
         require(head.phase().isPreparing(), new WrongPhase(head.phase()));
         return head;
+    }
+
+    /** The parameters as the governors have last decided them. */
+    private static Parameters limits(CallContext context) throws ContractRevert {
+        GovernanceStatus status = context.query(new GovernanceContract.Status());
+        return status.scheduled()
+                .map(ScheduledChange::config)
+                .orElse(status.before())
+                .parameters();
     }
 
     private static void requireOrder(CallContext context, Terms terms, Amount amount) throws ContractRevert {

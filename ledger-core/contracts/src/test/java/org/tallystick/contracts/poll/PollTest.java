@@ -2,15 +2,22 @@ package org.tallystick.contracts.poll;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.testkit.ReleasedSchemas;
 import org.tallystick.testkit.SchemaWording;
 
 class PollTest {
     @Test
     void peopleCanReadAllOfItInEnglishAndDutch() {
         SchemaWording.check(new Poll(), "en", "nl");
+    }
+
+    @Test
+    void itsEncodingIsTheReleasedOne() throws Exception {
+        ReleasedSchemas.check(new Poll(), Path.of("src/test/resources/schemas"));
     }
 
     @Test

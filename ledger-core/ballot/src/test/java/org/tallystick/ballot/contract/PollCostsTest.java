@@ -1,0 +1,76 @@
+package org.tallystick.ballot.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.ballot.contract.PollReverts.assertReverts;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.FlawedTerms;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Result;
+import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.model.Parameters;
+import org.tallystick.testkit.ContractBench;
+
+/** Whole polls of extreme shapes, under the brake and the default limits. Each shape has another most expensive call. */
+class PollCostsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "20, 5, 4, 3, 2", // the largest ballot
+        "1, 100, 3, 2, 1", // the longest proof
+        "20, 1, 10, 9, 1", // the announcement
+        "1, 1, 3, 2, 200" // a batch
+    })
+    void aPollIsRefusedWhereItsMostExpensiveCallWouldNotFit(
+            int questions, int options, int trustees, int threshold, int voters) throws Exception {
+        PollDraft draft = new PollDraft().withLongQuestions(questions, options);
+        draft.trustees = trustees;
+        draft.threshold = threshold;
+        draft.voters = voters;
+        draft.minTurnout = 1;
+        PollBench poll = new PollBench(draft).reach(Phase.OPEN);
+        poll.vote(0, 0);
+        poll.close();
+        Result result = poll.count(IntStream.rangeClosed(1, threshold).boxed().toList());
+        assertThat(result.questions())
+                .hasSize(questions)
+                .allMatch(question -> question.winners().equals(List.of(0)));
+
+        draft.id = "Again234567891";
+        limit(poll.bench, Parameters.DEFAULT.toBuilder().maxResourceLimit(poll.mostUnits() - 1));
+
+        assertReverts(
+                new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollBench(poll.bench, draft).reach(Phase.PROPOSED));
+    }
+
+    @Test
+    void tooManyFactorsForOneAnnouncementAreRefused() {
+        PollDraft draft = new PollDraft().withLongQuestions(20, 5);
+        draft.trustees = 10;
+        draft.threshold = 9;
+
+        assertReverts(new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollBench(draft).reach(Phase.PROPOSED));
+    }
+
+    @Test
+    void theLargestPollIsAcceptedForFiveOfSevenTrustees() throws Exception {
+        PollDraft draft = new PollDraft().withLongQuestions(20, 5);
+        draft.trustees = 7;
+        draft.threshold = 5;
+
+        PollBench poll = new PollBench(draft).reach(Phase.PROPOSED);
+
+        assertThat(Election.ballotSize(poll.terms.asked())).isLessThanOrEqualTo(Poll.MAX_BALLOT);
+    }
+
+    private static void limit(ContractBench bench, Parameters.Builder limits) throws ContractRevert {
+        bench.decide(new Change.SetParameters(limits.build()));
+    }
+}

@@ -1,0 +1,60 @@
+package org.tallystick.ballot.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
+import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.model.Bytes;
+import org.tallystick.testkit.ContractBench;
+
+/** What the tests of the contract's rules have in common. */
+final class PollReverts {
+    private static final BigInteger PRIME = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
+
+    private PollReverts() {}
+
+    static ContractRevert revertOf(ThrowingCallable call) {
+        return assertThatExceptionOfType(ContractRevert.class).isThrownBy(call).actual();
+    }
+
+    static void assertReverts(Reason reason, ThrowingCallable call) {
+        assertThat(revertOf(call).reason()).contains(reason);
+    }
+
+    static void assertReverts(PollFault fault, ThrowingCallable call) {
+        assertReverts(new Invalid(fault), call);
+    }
+
+    /** A point plus the one of order two: (-x, -y). */
+    static Bytes outsideGroup(Bytes point) {
+        BigInteger word = new BigInteger(1, point.toArray());
+        BigInteger y = PRIME.subtract(word.clearBit(255));
+        return word(word.testBit(255) ? y : y.setBit(255));
+    }
+
+    static Bytes word(BigInteger value) {
+        return Bytes.fromHex("%064x".formatted(value));
+    }
+
+    static Bytes withWord(Bytes message, int index, UnaryOperator<Bytes> change) {
+        List<Bytes> words = Words.split(message);
+        words.set(index, change.apply(words.get(index)));
+        return Words.join(words);
+    }
+
+    static void stop(ContractBench bench, Duration time) throws ContractRevert {
+        bench.decide(new AccessContract.Stop(
+                new AccessContract.Veto("poll", ""),
+                new AccessContract.Halt("", "leak", bench.now().plus(time))));
+    }
+}

@@ -1,0 +1,241 @@
+package org.tallystick.ballot.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.ballot.contract.PollReverts.assertReverts;
+import static org.tallystick.ballot.contract.PollReverts.outsideGroup;
+import static org.tallystick.ballot.contract.PollReverts.revertOf;
+import static org.tallystick.ballot.contract.PollReverts.stop;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.AllPolls;
+import org.tallystick.contracts.poll.PollRecords.BallotOf;
+import org.tallystick.contracts.poll.PollRecords.BallotsOf;
+import org.tallystick.contracts.poll.PollRecords.Batch;
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
+import org.tallystick.contracts.poll.PollRecords.ElectionOf;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.KnownPoll;
+import org.tallystick.contracts.poll.PollRecords.ListCredentials;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Propose;
+import org.tallystick.contracts.poll.PollRecords.TallyOf;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.Unfinished;
+import org.tallystick.contracts.poll.PollRecords.UnknownPoll;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.PollRecords.VoterOf;
+import org.tallystick.contracts.poll.PollRecords.Withdraw;
+import org.tallystick.contracts.poll.PollRecords.WrongBatch;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.TrusteeRecords.Complain;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
+import org.tallystick.contracts.poll.TrusteeRecords.OtherTerms;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.testkit.ContractBench;
+
+class ProposalRulesTest {
+    private final PollBench poll = new PollBench();
+    private final ContractBench bench = poll.bench;
+
+    private PollBench another(String id, Consumer<PollDraft> change) {
+        PollDraft draft = new PollDraft();
+        draft.id = id;
+        change.accept(draft);
+        return new PollBench(bench, draft);
+    }
+
+    @Test
+    void onlyAnOrderOfTheOrganiserProposesAndWithdraws() throws Exception {
+        AccountId alone = bench.grant(bench.account("one officer"), Poll.ORGANISER, "town-1");
+        bench.grant(PollBench.office(2).account(), Poll.ORGANISER, "town-2");
+        Propose propose = new Propose(poll.terms);
+        assertThat(revertOf(() -> bench.call(alone, propose)).code()).isEqualTo("NeedsApproval");
+        assertThat(revertOf(() -> bench.order(PollBench.office(2), propose)).code())
+                .isEqualTo("MissingRole");
+
+        assertThat(bench.order(PollBench.ORGANISER, propose)).isEqualTo(new Poll().hashOf(poll.terms));
+
+        Withdraw withdraw = new Withdraw(poll.id);
+        assertThat(revertOf(() -> bench.call(alone, withdraw)).code()).isEqualTo("NeedsApproval");
+        assertThat(revertOf(() -> bench.order(PollBench.office(2), withdraw)).code())
+                .isEqualTo("MissingRole");
+        bench.order(PollBench.ORGANISER, withdraw);
+        assertThat(bench.query(new Unfinished(""))).isEmpty();
+        assertReverts(new KnownPoll(), () -> bench.order(PollBench.ORGANISER, propose));
+        assertReverts(new WrongPhase(Phase.WITHDRAWN), () -> bench.order(PollBench.office(1), poll.consent(1)));
+        assertReverts(new WrongPhase(Phase.WITHDRAWN), poll::list);
+    }
+
+    @Test
+    void theRolesAmountBoundsTheNumberOfPolls() throws Exception {
+        AccessContract.Holder holder =
+                new AccessContract.Holder(Poll.ORGANISER, PollBench.ORGANISER.account(), "town-1");
+        bench.decide(new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))));
+        poll.reach(Phase.PROPOSED);
+
+        revertOf(() -> another("Another2345678", draft -> {}).reach(Phase.PROPOSED));
+        bench.order(PollBench.ORGANISER, new Withdraw(poll.id));
+        assertThat(bench.query(new AllPolls(""))).extracting(Head::poll).containsExactly(poll.id);
+    }
+
+    @Test
+    void aFixedPollCanBeWithdrawnOnlyBeforeItsFirstDay() throws Exception {
+        PollBench later = another("Tomorrow234567", draft -> draft.opensAfter = Duration.ofDays(1))
+                .reach(Phase.OPEN);
+        assertReverts(new TooEarly(later.terms.opens()), () -> later.vote(0, 0));
+        stop(bench, Duration.ofMinutes(1));
+        bench.order(PollBench.ORGANISER, new Withdraw(later.id));
+        bench.advance(Duration.ofMinutes(1));
+        assertReverts(new WrongPhase(Phase.WITHDRAWN), () -> later.vote(0, 0));
+
+        poll.reach(Phase.OPEN);
+        WrongPhase open = new WrongPhase(Phase.OPEN);
+        assertReverts(open, () -> bench.order(PollBench.ORGANISER, new Withdraw(poll.id)));
+        assertReverts(open, () -> bench.order(PollBench.office(1), poll.consent(1)));
+        assertReverts(open, () -> poll.send(new ListCredentials(poll.id, new Batch(List.of(), Hash.ZERO))));
+        assertReverts(open, () -> poll.send(1, new Complain(poll.id, 1, 1, 1)));
+    }
+
+    @Test
+    void onlyAnOrganisationItselfConsentsAndOnlyToTheseTerms() throws Exception {
+        poll.reach(Phase.PROPOSED);
+        Consent consent = poll.consent(1);
+        AccountId alone = bench.grant(bench.account("one officer"), Poll.TRUSTEE, "town-1");
+        assertReverts(new NotATrustee(), () -> bench.decide(consent));
+        assertThat(revertOf(() -> bench.order(PollBench.office(2), consent)).code())
+                .isEqualTo("MissingRole");
+        AccountId ownGovernor = bench.account("governor");
+        PublicKey recovery = bench.signer(bench.account("recovery")).publicKey();
+        bench.decide(new Change.AddGovernor(new Governor("town-1", ownGovernor, recovery)));
+
+        assertReverts(new NotATrustee(), () -> bench.call(alone, consent));
+        assertReverts(new NotATrustee(), () -> bench.call(ownGovernor, poll.consent(2)));
+        assertReverts(
+                new NotATrustee(),
+                () -> bench.call(ownGovernor, new Consent(poll.id, consent.terms(), "town-9", alone)));
+        assertReverts(
+                new OtherTerms(), () -> bench.call(ownGovernor, new Consent(poll.id, Hash.ZERO, "town-1", alone)));
+
+        for (int times = 0; times < 4; times++) {
+            bench.call(ownGovernor, consent);
+        }
+        assertThat(bench.query(new SeatsOf(poll.id)))
+                .containsExactly(new Seat(1, "town-1", ownGovernor, poll.service(1)));
+        assertThat(poll.head().phase()).isEqualTo(Phase.PROPOSED);
+    }
+
+    @Test
+    void anOfficeOfAnotherMemberCannotConsentEvenWithTheRole() throws Exception {
+        poll.reach(Phase.PROPOSED);
+        bench.grant(bench.admit(PollBench.office(2).account(), "town-2"), Poll.TRUSTEE, "town-1");
+
+        assertReverts(new NotATrustee(), () -> bench.order(PollBench.office(2), poll.consent(1)));
+    }
+
+    @Test
+    void aLaterConsentReplacesTheServiceAndKeepsTheAttempt() throws Exception {
+        poll.reach(Phase.CEREMONY);
+        bench.order(PollBench.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
+
+        assertReverts(new NotATrustee(), () -> poll.take(1, Step.CERTIFICATE));
+        poll.send(poll.message(1, Step.CERTIFICATE));
+        assertThat(poll.head().attempt()).isEqualTo(1);
+    }
+
+    @Test
+    void onlyTheNextBatchOfTheApprovedListIsTaken() throws Exception {
+        PollBench large = another("Large234567891", draft -> draft.voters = Poll.BATCH_SIZE + 1)
+                .reach(Phase.PROPOSED);
+        List<Batch> batches = Batch.chain(large.draft.credentials());
+        Batch stuffed = new Batch(List.of(large.draft.credential(999)), Hash.ZERO);
+
+        assertReverts(new WrongBatch(0), () -> large.send(new ListCredentials(large.id, batches.get(1))));
+        large.send(new ListCredentials(large.id, batches.get(0)));
+        assertReverts(new WrongBatch(200), () -> large.send(new ListCredentials(large.id, batches.get(0))));
+        assertReverts(new WrongBatch(200), () -> large.send(new ListCredentials(large.id, stuffed)));
+        large.send(new ListCredentials(large.id, batches.get(1)));
+        assertReverts(new WrongBatch(201), () -> large.send(new ListCredentials(large.id, batches.get(1))));
+
+        assertThat(bench.query(new BatchOf(large.id, 2))).contains(batches.get(1));
+        assertThat(bench.query(new VoterOf(large.id, large.draft.credential(7))))
+                .contains(new Voter(Optional.empty()));
+        assertThat(bench.query(new VoterOf(large.id, large.draft.credential(999))))
+                .isEmpty();
+    }
+
+    @Test
+    void anApprovedListStillNeedsAscendingKeysOfPrimeOrder() throws Exception {
+        Group group = Group.unmetered();
+        List<UnaryOperator<List<Bytes>>> faults = List.of(
+                keys -> List.of(group.encode(group.identity()), keys.get(0)),
+                keys -> Stream.of(keys.get(0), outsideGroup(keys.get(1)))
+                        .sorted()
+                        .toList(),
+                keys -> List.of(keys.get(0), keys.get(1).slice(0, 31)),
+                keys -> List.of(keys.get(1), keys.get(0)),
+                keys -> List.of(keys.get(0), keys.get(0)));
+        for (UnaryOperator<List<Bytes>> fault : faults) {
+            PollBench spoiled = another("Spoi1ed234567" + (faults.indexOf(fault) + 1), draft -> draft.listing = fault);
+
+            assertReverts(PollFault.CREDENTIAL_LIST, spoiled.reach(Phase.PROPOSED)::list);
+        }
+    }
+
+    @Test
+    void aCredentialCannotEndOneBatchAndBeginTheNext() throws Exception {
+        PollBench twice = another("Twice234567891", draft -> {
+            draft.voters = Poll.BATCH_SIZE;
+            draft.listing = keys -> Stream.concat(keys.stream(), Stream.of(keys.get(keys.size() - 1)))
+                    .toList();
+        });
+
+        assertReverts(PollFault.CREDENTIAL_LIST, twice.reach(Phase.PROPOSED)::list);
+        assertThat(twice.head().listed()).isEqualTo(Poll.BATCH_SIZE);
+    }
+
+    @Test
+    void anUnknownPollIsNeverReadAsAnEmptyOne() throws Exception {
+        String id = poll.id;
+        List<Query<?>> queries = List.of(
+                new TermsOf(id),
+                new OverviewOf(id),
+                new ElectionOf(id),
+                new DeadlineOf(id, bench.now()),
+                new BatchOf(id, 1),
+                new VoterOf(id, Bytes.EMPTY),
+                new BallotOf(id, 1),
+                new BallotsOf(id, 0),
+                new TallyOf(id),
+                new SeatsOf(id),
+                new MessagesOf(id, 1, Step.PROMISE));
+
+        queries.forEach(query -> assertReverts(new UnknownPoll(), () -> bench.query(query)));
+        assertThat(bench.query(new HeadOf(id))).isEmpty();
+    }
+}

@@ -1,0 +1,70 @@
+package org.tallystick.contracts.poll;
+
+import static org.tallystick.contract.group.Group.ADD_UNITS;
+import static org.tallystick.contract.group.Group.COMBINE_UNITS;
+import static org.tallystick.contract.group.Group.COMPUTED_TERM_UNITS;
+import static org.tallystick.contract.group.Group.DECODE_UNITS;
+import static org.tallystick.contract.group.Group.ENCODE_UNITS;
+import static org.tallystick.contract.group.Group.SCALAR_UNITS;
+import static org.tallystick.contract.group.Group.TERM_UNITS;
+
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.model.Parameters;
+
+/** Upper bounds on what the calls of a poll take, so that no poll opens whose ballots or count the ledger cannot execute. */
+record PollCosts(Terms terms) {
+    /** For the rows that a call reads and writes, and the few group operations that every call has. */
+    private static final int UNITS_OF_A_CALL = 30_000;
+
+    /** For the signatures and the other fields of a transaction. */
+    private static final int BYTES_OF_A_TRANSACTION = 2_048;
+
+    private static final int UNITS_OF_A_VOTER_ROW = 60;
+    private static final int BYTES_OF_A_LENGTH = 4;
+
+    boolean fit(Parameters limits) {
+        long units = Math.max(Math.max(ballotUnits(), announcementUnits()), Math.max(batchUnits(), ceremonyUnits()));
+        return UNITS_OF_A_CALL + units <= limits.maxResourceLimit()
+                && BYTES_OF_A_TRANSACTION + largestMessage() <= limits.maxTransactionBytes();
+    }
+
+    /** Each choice is decoded and added to the tally; each branch of a proof has two commitments; each question has a sum. */
+    private long ballotUnits() {
+        long branches = (Election.ballotSize(terms.asked()) / Words.SIZE - 2 * choices()) / 2;
+        return choices() * 2 * (DECODE_UNITS + ENCODE_UNITS + 2 * ADD_UNITS)
+                + branches * (2 * COMBINE_UNITS + 5 * TERM_UNITS + 2 * ADD_UNITS + 12 * SCALAR_UNITS)
+                + terms.questions().size() * (2L * DECODE_UNITS + 2 * ENCODE_UNITS + 6 * COMPUTED_TERM_UNITS);
+    }
+
+    /** For each choice it decodes and multiplies a factor of each trustee, and the count. A decryption takes less. */
+    private long announcementUnits() {
+        long points = terms.threshold() + 1L;
+        return choices() * (points * (DECODE_UNITS + TERM_UNITS + 5 * SCALAR_UNITS) + 2 * COMBINE_UNITS + ENCODE_UNITS);
+    }
+
+    private long batchUnits() {
+        return batchSize() * (DECODE_UNITS + UNITS_OF_A_VOTER_ROW);
+    }
+
+    /** The last verification key: it decodes every commitment, and the first of each trustee once more. */
+    private long ceremonyUnits() {
+        return (terms.trustees().size() + 1L) * (terms.threshold() + 1) * (DECODE_UNITS + ADD_UNITS + TERM_UNITS);
+    }
+
+    /** A decryption is shorter than a ballot, and the commitments are no longer than a share. */
+    private long largestMessage() {
+        long deal = (terms.trustees().size() + 1L) * (Poll.MAX_SHARE + BYTES_OF_A_LENGTH);
+        return Math.max(
+                Election.ballotSize(terms.asked()), Math.max(deal, batchSize() * (Words.SIZE + BYTES_OF_A_LENGTH)));
+    }
+
+    private long choices() {
+        return Election.choices(terms.asked());
+    }
+
+    private long batchSize() {
+        return Math.min(Poll.BATCH_SIZE, terms.credentials().size());
+    }
+}
