@@ -57,8 +57,9 @@ function voteIn({ value }) {
 /** The relays of one ledger. The one that has last given a good answer is asked first. */
 export class Relays {
   #urls;
-  #options;
+  #trust;
   #patience;
+  #connect;
 
   /** @type {Map<string, Client>} by the URL of their relay */
   #clients = new Map();
@@ -66,12 +67,13 @@ export class Relays {
   /**
    * @param {string[]} urls each ends with `/relay`
    * @param {Trust & {chainId: string}} trust
-   * @param {Patience} [patience]
+   * @param {{patience?: Patience, connectTo?: typeof connect}} [ways]
    */
-  constructor(urls, trust, patience = PATIENCE) {
+  constructor(urls, trust, { patience = PATIENCE, connectTo = connect } = {}) {
     this.#urls = [...new Set(urls)].slice(0, MAX_RELAYS);
-    this.#options = trust;
+    this.#trust = trust;
     this.#patience = patience;
+    this.#connect = connectTo;
   }
 
   /**
@@ -251,7 +253,7 @@ export class Relays {
    */
   #proveAt(url, table, key) {
     const prove = async () => {
-      const client = this.#clients.get(url) ?? (await connect(url, this.#options));
+      const client = this.#clients.get(url) ?? (await this.#connect(url, this.#trust));
       this.#clients.set(url, client);
       return client.proveRow(CONTRACT, table, key);
     };

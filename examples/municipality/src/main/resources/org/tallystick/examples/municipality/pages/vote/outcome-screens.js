@@ -31,14 +31,13 @@ function action(text, run, isPrimary = false) {
 
 /**
  * @param {'checking' | 'sending'} activity
- * @param {() => void} finish
  * @returns {VoteScreen}
  */
-export function waitingScreen(activity, finish) {
+export function waitingScreen(activity) {
   return () => {
     const title = t(`waiting.${activity}`);
     const progress = el('progress', { 'aria-label': title });
-    return { title, content: [progress, el('p', t('waiting.stay')), action(t('outcome.finish'), finish)] };
+    return { title, content: [progress, el('p', t('waiting.stay'))] };
   };
 }
 

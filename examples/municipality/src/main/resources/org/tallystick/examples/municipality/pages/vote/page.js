@@ -51,7 +51,7 @@ const finish = () => askForCode('finished');
  */
 async function after(activity, work, onFailure) {
   const { signal } = visit;
-  show(waitingScreen(activity, finish));
+  show(waitingScreen(activity));
   try {
     const screen = await work();
     if (!signal.aborted) {

@@ -1,0 +1,107 @@
+// The choice among relays. That a proof is true is the client's matter, so these relays give rows without one.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { deriveCredential } from '#ballot/codes.js';
+import { Relays } from '#ballot/relays.js';
+import { LedgerError } from '#gateway/tallystick.js';
+import { CODE, UUID, electionBytes, question } from './made-up-election.mjs';
+
+/** @import { TestContext } from 'node:test' */
+
+/**
+ * @typedef {object} MadeUpRelay
+ * @property {number} [height]
+ * @property {(table: string, key: any) => unknown} [row]
+ * @property {() => unknown} [answer] to any request but a proof
+ */
+
+const BALLOT = { credential: 'aa', tracker: '', json: '', bytes: Uint8Array.of(1, 2) };
+const VOTED = { vote: { number: 1, tracker: '00'.repeat(32), at: '2030-01-01T00:00:00Z' } };
+const POLL = /** @type {any} */ ({ head: { poll: UUID }, proof: { height: '5' } });
+
+const never = () => new Promise(() => {});
+const forged = () => Promise.reject(new LedgerError('BAD_PROOF'));
+const refusing = (/** @type {string} */ reason) => ({ row: () => ({}), answer: () => ({ reason }) });
+
+/**
+ * @param {TestContext} t
+ * @param {MadeUpRelay[]} madeUp each has its place as its URL
+ */
+function relaysOf(t, ...madeUp) {
+  /** @type {string[]} */
+  const requests = [];
+  t.mock.method(globalThis, 'fetch', async (/** @type {string} */ url, /** @type {RequestInit} */ { body }) => {
+    requests.push(`${url} ${body}`);
+    const answer = await madeUp[parseInt(url)].answer?.();
+    return { json: async () => answer };
+  });
+  /** @type {any} */
+  const connectTo = async (/** @type {string} */ url) => ({
+    async proveRow(/** @type {string} */ _, /** @type {string} */ table, /** @type {unknown} */ key) {
+      requests.push(`${url} ${table}`);
+      const { height = 5, row } = madeUp[Number(url)];
+      return { height: String(height), value: (await row?.(table, key)) ?? null };
+    },
+  });
+  // A relay that answers does so without a timer, so it is in time however slow the machine is.
+  const ways = { patience: { answer: 1, retry: 0 }, connectTo };
+  return { relays: new Relays(Object.keys(madeUp), { chainId: '' }, ways), requests };
+}
+
+test('one good answer is enough, and its relay is asked first from then on', async (t) => {
+  const { relays, requests } = relaysOf(t, { row: never }, { row: forged }, { row: () => 'found' });
+  assert.equal((await relays.proveRow('terms', {})).value, 'found');
+  await relays.proveRow('heads', {});
+  assert.deepEqual(requests, ['0 terms', '1 terms', '2 terms', '2 heads']);
+});
+
+test('without a row the newest proof counts, and without a proof the first problem', async (t) => {
+  const { relays } = relaysOf(t, { height: 9 }, { height: 10 }, { row: forged });
+  assert.equal((await relays.proveRow('terms', {})).height, '10');
+  await assert.rejects(relaysOf(t, { row: forged }, { row: never }).relays.proveRow('terms', {}), {
+    reason: 'BAD_PROOF',
+  });
+});
+
+test('an old proof hides neither an election nor a vote', async (t) => {
+  /** @type {Record<string, unknown>} */
+  const rows = {
+    heads: { poll: UUID, lastEvent: {} },
+    terms: {},
+    elections: { json: electionBytes([question(2, 1, 1)]).toString('hex') },
+    voters: VOTED,
+  };
+  const madeUp = [{ height: 4, row: () => ({}) }, { row: (/** @type {string} */ table) => rows[table] }];
+  assert.equal((await relaysOf(t, ...madeUp).relays.provePoll(UUID))?.election?.uuid, UUID);
+  assert.equal((await relaysOf(t, ...madeUp).relays.proveVoter(POLL, 'aa')).vote?.tracker, 'A'.repeat(43));
+  await assert.rejects(relaysOf(t, madeUp[0]).relays.proveVoter(POLL, 'aa'), { reason: 'BAD_PROOF' });
+});
+
+test('a typed code finds its poll, although one relay hides it and lists nonsense', async (t) => {
+  const { credential } = await deriveCredential(UUID, CODE);
+  const hiding = { height: 4, answer: () => ({ polls: ['../x', 7, `${UUID}2`] }) };
+  /** @type {MadeUpRelay} */
+  const honest = { answer: () => ({ polls: [UUID] }), row: (_, key) => (key.credential === credential ? {} : null) };
+  const { relays } = relaysOf(t, hiding, honest);
+  assert.deepEqual(await relays.listPolls(), [`${UUID}2`, UUID]);
+  assert.equal(await relays.findPoll(CODE), UUID);
+  assert.equal(await relays.findPoll(CODE.toUpperCase()), undefined);
+});
+
+test('a ballot goes on, in the same bytes, past a silent relay, one that drops it and one that refuses it', async (t) => {
+  const dropping = { row: () => ({}), answer: () => ({ outcome: 'RECORDED' }) };
+  const { relays, requests } = relaysOf(t, { answer: never }, dropping, refusing('CLOSED'), { row: () => VOTED });
+  assert.equal((await relays.cast(UUID, BALLOT)).number, 1);
+  assert.deepEqual(
+    requests.filter((request) => request.includes('ballots')),
+    [0, 1, 2, 3].map((place) => `${place}/polls/${UUID}/ballots 1,2`),
+  );
+});
+
+test('a refusal is passed on only if all relays that answer agree; no word is taken for success', async (t) => {
+  const cast = (/** @type {MadeUpRelay[]} */ ...madeUp) => relaysOf(t, ...madeUp).relays.cast(UUID, BALLOT);
+  await assert.rejects(cast(refusing('CLOSED'), { answer: never }, refusing('CLOSED')), { reason: 'CLOSED' });
+  await assert.rejects(cast(refusing('CLOSED'), refusing('BUSY')), { reason: 'UNCONFIRMED' });
+  await assert.rejects(cast(refusing('ALREADY_USED')), { reason: 'UNCONFIRMED' });
+  await assert.rejects(cast({ answer: () => ({ outcome: 'RECORDED' }), row: forged }), { reason: 'UNCONFIRMED' });
+});
