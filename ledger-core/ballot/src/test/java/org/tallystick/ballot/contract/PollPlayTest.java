@@ -1,0 +1,160 @@
+package org.tallystick.ballot.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.ballot.internal.record.ArchiveEntry;
+import org.tallystick.ballot.internal.record.LedgerRecord;
+import org.tallystick.ballot.internal.record.PollQueries;
+import org.tallystick.ballot.internal.record.RecordAudit;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Announce;
+import org.tallystick.contracts.poll.TrusteeRecords.Complain;
+import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.model.Bytes;
+
+/**
+ * Plays polls in which replays, damaged ballots, calls out of turn and stops come between the honest steps. The contract may revert
+ * any of them, but must never fail, and must end with the count of the test's own books and a record that the auditor accepts.
+ */
+class PollPlayTest {
+    private static final int VOTERS = 6;
+    private static final int MOVES = 12;
+
+    private final Map<Integer, Integer> firstChoices = new TreeMap<>();
+    private final List<Call<?>> sent = new ArrayList<>();
+    private Random random;
+    private PollBench poll;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void whateverComesBetweenTheResultIsThatOfTheFirstBallots(long seed) throws Exception {
+        random = new Random(seed);
+        PollDraft draft = new PollDraft();
+        draft.voters = VOTERS;
+        poll = new PollBench(draft).reach(Phase.CEREMONY);
+        while (poll.head().phase() == Phase.CEREMONY) {
+            makeKey();
+        }
+        poll.reach(Phase.OPEN);
+        for (int move = 0; move < MOVES; move++) {
+            vote(random.nextInt(VOTERS + 1));
+            disturb();
+        }
+        poll.close();
+        int forger = 1 + random.nextInt(draft.trustees);
+        poll.send(new Decrypt(poll.id, forger, poll.decryption(forger, 1)));
+        for (int move = 0; move < MOVES; move++) {
+            disturb();
+        }
+
+        poll.count(IntStream.rangeClosed(1, draft.trustees)
+                .filter(trustee -> trustee != forger)
+                .boxed()
+                .toList());
+
+        List<Long> counts = IntStream.range(0, 3)
+                .mapToObj(choice -> (long) Collections.frequency(firstChoices.values(), choice))
+                .toList();
+        assertThat(audit().counts()).contains(counts);
+    }
+
+    /** A random trustee takes its next step, in or out of turn. The first attempt may end in a complaint. */
+    private void makeKey() throws ContractRevert {
+        int trustee = 1 + random.nextInt(poll.draft.trustees);
+        int attempt = poll.head().attempt();
+        if (attempt == 1 && random.nextInt(20) == 0) {
+            attempt(trustee, new Complain(poll.id, attempt, trustee, 1 + random.nextInt(poll.draft.trustees)));
+            return;
+        }
+        for (Step step : List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
+            if (poll.bench.query(new MessagesOf(poll.id, attempt, step)).stream()
+                    .noneMatch(message -> message.trustee() == trustee)) {
+                attempt(trustee, poll.message(trustee, step));
+                return;
+            }
+        }
+    }
+
+    /** Sends a valid ballot, perhaps after a damaged copy. The choices are blank, yes and no. */
+    private void vote(int voter) throws ContractRevert {
+        int choice = random.nextInt(3);
+        Bytes ballot = choice == 0 ? poll.ballot(voter) : poll.ballot(voter, choice - 1);
+        if (random.nextBoolean()) {
+            byte[] damaged = ballot.toArray();
+            damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
+            assertThat(attempt(1, new Cast(poll.id, Bytes.wrap(damaged)))).isFalse();
+        }
+        boolean counts = voter < VOTERS && firstChoices.putIfAbsent(voter, choice) == null;
+        assertThat(attempt(1, new Cast(poll.id, ballot))).isEqualTo(counts);
+    }
+
+    /** Nothing of this may change the state. */
+    private void disturb() throws ContractRevert {
+        Map<Bytes, Bytes> before = poll.bench.state();
+        int trustee = 1 + random.nextInt(poll.draft.trustees);
+        switch (random.nextInt(6)) {
+            case 0 -> attempt(trustee, new Close(poll.id));
+            case 1 -> attempt(trustee, new Announce(poll.id, List.of(1, 2, 3), List.of(0, firstChoices.size(), 0)));
+            case 2 -> {
+                PollReverts.stop(poll.bench, Duration.ofDays(9));
+                poll.bench.advance(Duration.ofDays(9));
+            }
+            default -> attempt(trustee, sent.get(random.nextInt(sent.size())));
+        }
+        assertThat(poll.bench.state()).isEqualTo(before);
+    }
+
+    private boolean attempt(int trustee, Call<?> call) {
+        sent.add(call);
+        try {
+            poll.send(trustee, call);
+            return true;
+        } catch (ContractRevert reverted) {
+            return false;
+        }
+    }
+
+    private RecordAudit audit() throws Exception {
+        PollQueries queries = new PollQueries() {
+            @Override
+            public <R> R ask(Query<R> query) {
+                try {
+                    return poll.bench.query(query);
+                } catch (ContractRevert reverted) {
+                    throw new AssertionError(reverted);
+                }
+            }
+        };
+        Head head = poll.head();
+        LedgerRecord record = new LedgerRecord(queries, queries.ask(new OverviewOf(poll.id)));
+        RecordAudit audit = RecordAudit.ofFirstBallots();
+        while (record.events() <= head.lastEvent().orElseThrow().height()) {
+            for (ArchiveEntry entry : record.next(head)) {
+                audit.accept(entry);
+            }
+        }
+        audit.finish();
+        assertThat(audit.chain().last())
+                .isEqualTo(head.lastEvent().orElseThrow().hash());
+        return audit;
+    }
+}
