@@ -20,8 +20,6 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
-import org.tallystick.ballot.Relay;
-import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
@@ -140,23 +138,13 @@ public final class NodeSettings implements AutoCloseable {
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
         Optional<HttpGateway> gateway = gateway();
         projection.ifPresent(node::service);
-        if (flag(Setting.TRUSTEE)) {
-            node.service(new Trustee(this::client, file("seeds")));
-        }
+        new PollSettings(this).addServicesTo(node);
         new AnchorSettings(this).addServiceTo(node);
-        relay().ifPresent(node::service);
         loadedApplication()
                 .ifPresent(loaded -> loaded.application()
                         .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
         gateway.ifPresent(node::service);
         return node;
-    }
-
-    private Optional<Relay> relay() {
-        List<URI> others = each(Setting.OTHER_RELAYS, URI::create);
-        return flag(Setting.RELAY)
-                ? Optional.of(read(Setting.OTHER_RELAYS, text -> new Relay(this::client, others)))
-                : Optional.empty();
     }
 
     NodeKeys keys() {
@@ -325,7 +313,7 @@ public final class NodeSettings implements AutoCloseable {
         return genesis;
     }
 
-    /** As {@link #founding}, with what {@link #application()} and anchoring add. */
+    /** As {@link #founding}, with what {@link #application()}, anchoring and polls add. */
     public Genesis.Builder foundingWithApplication(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = founding(network, withThoseOfSettings(contracts));
         application().ifPresent(loaded -> loaded.amendGenesis(genesis));
@@ -336,6 +324,7 @@ public final class NodeSettings implements AutoCloseable {
         List<Contract<?>> all = new ArrayList<>(contracts);
         application().ifPresent(loaded -> all.addAll(loaded.contracts()));
         new AnchorSettings(this).addContractTo(all);
+        new PollSettings(this).addContractTo(all);
         return all;
     }
 

@@ -70,6 +70,7 @@ import picocli.CommandLine.ScopeType;
             PollCommands.UploadList.class,
             PollVoteCommand.class,
             PollCommands.Export.class,
+            TrusteeCommand.class,
             ProposeCommand.class,
             VoteCommand.class,
             CodeCommands.CheckJar.class,

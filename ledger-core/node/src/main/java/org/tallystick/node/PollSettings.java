@@ -1,0 +1,33 @@
+package org.tallystick.node;
+
+import java.net.URI;
+import java.util.List;
+import org.tallystick.ballot.Relay;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.ballot.Trustee;
+import org.tallystick.contract.Contract;
+import org.tallystick.contracts.poll.Poll;
+
+/** Makes the services of secret ballots from their settings. */
+record PollSettings(NodeSettings settings) {
+    private static final String SEEDS = "seeds";
+
+    /** Adds the contract that these services need, unless the list has it. */
+    void addContractTo(List<Contract<?>> contracts) {
+        boolean isNeeded = settings.flag(Setting.TRUSTEE) || settings.flag(Setting.RELAY);
+        if (isNeeded && contracts.stream().noneMatch(Poll.class::isInstance)) {
+            contracts.add(new Poll());
+        }
+    }
+
+    void addServicesTo(LedgerBuilder node) {
+        if (settings.flag(Setting.TRUSTEE)) {
+            node.service(new Trustee(settings::client, settings.file(SEEDS)));
+        }
+        List<URI> others = settings.each(Setting.OTHER_RELAYS, URI::create);
+        if (settings.flag(Setting.RELAY)) {
+            Relay relay = settings.read(Setting.OTHER_RELAYS, text -> new Relay(settings::client, others));
+            node.service(relay);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.node.cli;
+
+import java.util.StringJoiner;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.model.SafeText;
+
+/** The terms of a poll for the person who is to approve them, with what no program can check. */
+final class PollTermsText {
+    private PollTermsText() {}
+
+    static String of(Terms terms) {
+        StringJoiner text = new StringJoiner("\n")
+                .add("Poll " + terms.poll() + " of " + SafeText.line(terms.organiser()) + ": "
+                        + SafeText.line(terms.name()));
+        if (!terms.description().isEmpty()) {
+            text.add("Description: " + SafeText.line(terms.description()));
+        }
+        for (int place = 0; place < terms.questions().size(); place++) {
+            addQuestion(text, terms, place);
+        }
+        text.add("")
+                .add("Open from " + terms.opens() + " until " + terms.closes())
+                .add("Trustees: " + terms.threshold() + " of " + SafeText.line(String.join(", ", terms.trustees())))
+                .add("Minimum turnout: " + terms.minTurnout())
+                .add("Voting codes: " + terms.credentials().size() + ", in the list "
+                        + terms.credentials().hash())
+                .add("CHECK that this is the number of people who may vote. Each code is a vote.");
+        if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
+            text.add("WARNING: with fewer than " + Poll.DEFAULT_MIN_TURNOUT
+                    + " ballots the result may show how a person voted.");
+        }
+        return text.toString();
+    }
+
+    private static void addQuestion(StringJoiner text, Terms terms, int place) {
+        QuestionTerms question = terms.questions().get(place);
+        String number =
+                question.min() == question.max() ? "" + question.max() : question.min() + " to " + question.max();
+        text.add("")
+                .add("Question " + (place + 1) + ": " + SafeText.line(question.text()))
+                .add("Choose " + number + (question.blank() ? ", or vote blank" : "")
+                        + question.budget()
+                                .map(budget -> "; the budget is " + budget + " cents")
+                                .orElse(""));
+        for (Option option : terms.optionsOf(place)) {
+            text.add("  - " + (question.budget().isPresent() ? option.cost() + " cents: " : "")
+                    + SafeText.line(option.text()));
+        }
+    }
+}
