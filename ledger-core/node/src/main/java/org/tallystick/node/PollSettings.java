@@ -2,8 +2,8 @@ package org.tallystick.node;
 
 import java.net.URI;
 import java.util.List;
-import org.tallystick.ballot.Relay;
 import org.tallystick.api.LedgerBuilder;
+import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.poll.Poll;

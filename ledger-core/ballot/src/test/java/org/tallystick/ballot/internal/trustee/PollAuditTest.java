@@ -1,0 +1,98 @@
+package org.tallystick.ballot.internal.trustee;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.contracts.poll.PollRecords.Batch;
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class PollAuditTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void itDerivesTheElectionAndRejectsAnotherListCeremonyOrSetup() throws Exception {
+        PollBench poll = new PollBench().reach(Phase.OPEN);
+        BenchTrustee trustee = new BenchTrustee(poll, 1, directory);
+        PollView view = new PollView(trustee, poll.head(), poll.terms, 1);
+        PollAudit audit = new PollAudit(view);
+        AuditedBallots start = audit.resume(Optional.empty());
+        AuditedBallots ofAnother = new AuditedBallots(Hash.ZERO, start.chain(), start.tally(), start.used(), false);
+
+        assertThat(audit.election()).isEqualTo(poll.election());
+        assertThat(start.setup())
+                .isEqualTo(poll.head().lastEvent().orElseThrow().hash());
+        assertThatThrownBy(() -> audit.resume(Optional.of(ofAnother)))
+                .hasMessageContaining("not the one that it has audited");
+
+        List<Bytes> others =
+                Stream.of(5, 6, 7, 8, 9).map(poll.draft::credential).sorted().toList();
+        trustee.lie = (query, truth) -> query instanceof BatchOf ? Optional.of(new Batch(others, Hash.ZERO)) : truth;
+        assertThatThrownBy(() -> new PollAudit(view))
+                .hasMessageContaining("the credentials are not those of the terms");
+
+        for (Step step : List.of(Step.CERTIFICATE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
+            trustee.lie = (query, truth) ->
+                    query instanceof MessagesOf of && of.step() == step ? swapped((List<?>) truth) : truth;
+            assertThatThrownBy(() -> new PollAudit(view)).hasMessageContaining("the step " + step + " is false");
+        }
+    }
+
+    @Test
+    void aListWithTheIdentityIsNeverEndorsed() throws Exception {
+        PollDraft draft = new PollDraft();
+        Bytes identity = Bytes.fromHex("00".repeat(31) + "01");
+        draft.listing =
+                sorted -> Stream.concat(Stream.of(identity), sorted.stream()).toList();
+        PollBench poll = new PollBench(draft).reach(Phase.CEREMONY);
+        List<BenchTrustee> trustees = BenchTrustee.allOf(poll, directory);
+        BenchTrustee.settle(trustees);
+        BenchTrustee trustee = trustees.get(0);
+        Head keyed = poll.head();
+        Head listed = new Head(
+                poll.id,
+                keyed.terms(),
+                keyed.phase(),
+                keyed.deadline(),
+                1,
+                poll.terms.credentials().size(),
+                0,
+                Optional.empty(),
+                Optional.empty());
+        trustee.lie = (query, truth) -> { // whether or not the contract would take this list
+            if (query instanceof BatchOf) {
+                return Optional.of(new Batch(draft.credentials(), Hash.ZERO));
+            }
+            return query instanceof HeadOf ? Optional.of(listed) : truth;
+        };
+
+        trustee.step();
+
+        assertThat(trustee.calls).noneMatch(Endorse.class::isInstance);
+        assertThat(trustee.warnings()).contains("a credential is no public key");
+    }
+
+    private static List<?> swapped(List<?> messages) {
+        List<?> copy = new ArrayList<>(messages);
+        Collections.swap(copy, 1, 2);
+        return copy;
+    }
+}
