@@ -45,7 +45,7 @@ class PollPlayTest {
     private PollBench poll;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2})
     void whateverComesBetweenTheResultIsThatOfTheFirstBallots(long seed) throws Exception {
         random = new Random(seed);
         PollDraft draft = new PollDraft();

@@ -87,24 +87,9 @@ public final class Poll extends PollRecords {
         query(Due.class, (due, state) -> tables.due(state, due.now()));
     }
 
-    /** The table {@code heads}, by a poll's id, for proofs. */
+    /** The table {@code heads}, for the proof of a head alone. Other rows are proved by their queries. */
     public StateMap<PollId, Head> heads() {
         return tables.heads();
-    }
-
-    /** The table {@code terms}, for proofs. */
-    public StateMap<PollId, Terms> terms() {
-        return tables.terms();
-    }
-
-    /** The table {@code elections}, for proofs. */
-    public StateMap<PollId, FixedElection> elections() {
-        return tables.elections();
-    }
-
-    /** The table {@code voters}, for proofs. */
-    public StateMap<VoterId, Voter> voters() {
-        return tables.voters();
     }
 
     /** The hash by which a head and a {@link Consent} name terms. */

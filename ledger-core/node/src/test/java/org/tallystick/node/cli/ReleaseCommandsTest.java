@@ -134,6 +134,7 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(type("a", "propose release one.jar --only Counter + thresholds 9 9")
                         .exit())
                 .isEqualTo(Exit.REJECTED);
+        assertThat(ok("a", "propose polls --dry-run")).contains("Would release poll 1, code ");
         fails("propose epoch --height 7", Exit.USAGE, "goes with release JAR");
         assertThat(ledger.head().height()).isEqualTo(height);
     }
