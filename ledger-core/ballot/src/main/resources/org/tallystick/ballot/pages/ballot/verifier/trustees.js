@@ -1,0 +1,124 @@
+// Checks how the key of an election was made. See "Verification keys" to "Trustees" in the specification.
+import { check } from '../../../js/client/errors.js';
+import { challengeOf } from '../claims.js';
+import { Element, GENERATOR, IDENTITY, parseScalar, sumOf } from '../group.js';
+import { CERTIFICATE, COMMITMENTS, readMessage } from './messages.js';
+
+/** @import { PedersenTrustees, SingleTrustee, WrittenProof } from './messages.js' */
+/** @import { Setup } from './record.js' */
+
+/**
+ * Trustees of whom a threshold can decrypt with one part of the election's key. A mandatory trustee is one of one.
+ * @typedef {object} KeyHolders
+ * @property {number} threshold
+ * @property {Element[]} verificationKeys one for each trustee
+ * @property {Element} part
+ */
+
+const GROUP = 'Ed25519';
+const MAX_TRUSTEES = 64;
+
+/**
+ * Checks a proof that its maker knows the secret of a key.
+ * @param {Element} key
+ * @param {string} context what is hashed before the commitment
+ * @param {WrittenProof} proof
+ * @param {string} subject for the message
+ */
+async function checkKnowledge(key, context, proof, subject) {
+  const challenge = parseScalar(proof.challenge);
+  const commitment = GENERATOR.times(parseScalar(proof.response)).plus(key.times(challenge));
+  check((await challengeOf(context, [commitment])) === challenge, `the proof for ${subject} is wrong`, 'TRUSTEES');
+}
+
+/** @param {string} encoded */
+function decodeKey(encoded) {
+  const key = Element.decode(encoded);
+  check(!key.isIdentity, 'the key of a trustee is the identity', 'TRUSTEES');
+  return key;
+}
+
+/** @param {SingleTrustee} trustee */
+async function checkVerificationKey({ pok, public_key: encoded }) {
+  const key = decodeKey(encoded);
+  await checkKnowledge(key, `pok|${GROUP}|${encoded}`, pok, 'a verification key');
+  return key;
+}
+
+/**
+ * Checks all that one trustee of a group has signed.
+ * @param {PedersenTrustees} group
+ * @param {number} place from 0
+ * @returns {Promise<Element[]>} the commitments to its polynomial, the constant one first
+ */
+async function checkDealer({ threshold, certs, coefexps, signatures, verification_keys: keys }, place) {
+  const { context, verification, encryption } = readMessage(CERTIFICATE, certs[place].message);
+  const expected = { group: GROUP, size: certs.length, threshold, index: place + 1 };
+  check(JSON.stringify(context) === JSON.stringify(expected), 'a certificate is for another place', 'TRUSTEES');
+  const signer = decodeKey(verification);
+  decodeKey(encryption);
+  const commitments = readMessage(COMMITMENTS, coefexps[place].message).coefexps;
+  check(commitments.length === threshold, 'the degree of a polynomial does not fit the threshold', 'TRUSTEES');
+
+  const signed = [
+    certs[place],
+    coefexps[place],
+    { message: `certs_sig|${JSON.stringify({ certs, coefexps: commitments })}`, signature: signatures[place] },
+    { message: keys[place].public_key, signature: keys[place].signature },
+  ];
+  for (const { message, signature } of signed) {
+    await checkKnowledge(signer, `sigmsg|${message}`, signature, `a signature of trustee ${place + 1}`);
+  }
+  return commitments.map((commitment) => Element.decode(commitment));
+}
+
+/**
+ * @param {PedersenTrustees} group
+ * @returns {Promise<KeyHolders>}
+ */
+async function checkGroup(group) {
+  const { threshold, certs, coefexps, signatures, verification_keys: keys } = group;
+  const isComplete = [coefexps, signatures, keys].every(({ length }) => length === certs.length);
+  check(isComplete && threshold >= 1 && threshold <= certs.length, 'the numbers of a group disagree', 'TRUSTEES');
+  /** @type {Element[]} the commitments to the sum of all polynomials */
+  let joint = Array(threshold).fill(IDENTITY);
+  for (const place of certs.keys()) {
+    const commitments = await checkDealer(group, place);
+    joint = joint.map((sum, degree) => sum.plus(commitments[degree]));
+  }
+  const verificationKeys = [];
+  for (const [place, signedKey] of keys.entries()) {
+    const key = await checkVerificationKey(signedKey);
+    const expected = sumOf(joint.map((commitment, degree) => commitment.times(BigInt(place + 1) ** BigInt(degree))));
+    check(key.equals(expected), 'a verification key does not follow from the polynomials', 'TRUSTEES');
+    verificationKeys.push(key);
+  }
+  return { threshold, verificationKeys, part: joint[0] };
+}
+
+/**
+ * @param {SingleTrustee} trustee
+ * @returns {Promise<KeyHolders>}
+ */
+async function checkSingle(trustee) {
+  const key = await checkVerificationKey(trustee);
+  return { threshold: 1, verificationKeys: [key], part: key };
+}
+
+/**
+ * @param {Pick<Setup, 'election' | 'trustees'>} setup
+ * @returns {Promise<KeyHolders[]>} in the order in which the trustees are numbered
+ * @throws {LedgerError} TRUSTEES, ELECTION_KEY, MALFORMED, POINT, SCALAR, TOO_LARGE
+ */
+export async function checkTrustees({ election, trustees }) {
+  const count = trustees.reduce((sum, [kind, value]) => sum + (kind === 'Single' ? 1 : value.certs.length), 0);
+  check(count <= MAX_TRUSTEES, `the election has more than ${MAX_TRUSTEES} trustees`, 'TOO_LARGE');
+  check(count > 0, 'the election has no trustee', 'TRUSTEES');
+  const holders = [];
+  for (const [kind, value] of trustees) {
+    holders.push(await (kind === 'Single' ? checkSingle(value) : checkGroup(value)));
+  }
+  const key = sumOf(holders.map(({ part }) => part));
+  check(key.equals(election.key), 'the key of the election is not that of its trustees', 'ELECTION_KEY');
+  return holders;
+}

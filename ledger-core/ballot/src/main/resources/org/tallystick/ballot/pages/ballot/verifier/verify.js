@@ -1,0 +1,115 @@
+// Verifies the record of a poll: a `.bel` file of Belenios. It needs no connection, and trusts nothing in the file.
+// It is a second implementation beside `PollVerifier`, and gives the same verdicts. docs/reference/ballots.md has the checks.
+import { Element } from '../group.js';
+import { checkCount } from './count.js';
+import { PollRecord } from './record.js';
+import { addChoices, checkShare, emptySums, sharesOf } from './shares.js';
+import { checkTrustees } from './trustees.js';
+
+/** @import { Choice } from '../ballot.js' */
+/** @import { Election } from '../election.js' */
+/** @import { Checked, ShareChecker } from './shares.js' */
+
+/**
+ * What a valid record shows.
+ * @typedef {object} VerifiedRecord
+ * @property {Election} election
+ * @property {number} credentials how many are listed
+ * @property {boolean} hasWeights whether a ballot can count as more than one
+ * @property {number} ballots all, also those that a later one of the same credential has replaced
+ * @property {number} counted the ballots that count
+ * @property {{threshold: number, size: number}[]} trustees the groups that must all decrypt
+ * @property {number[][] | undefined} result the count for each choice of each question; absent if the record ends earlier
+ * @property {{height: number, type: string, hash: string | undefined}} lastEvent its hash fixes the whole record
+ */
+
+/**
+ * @typedef {object} Progress
+ * @property {'READING' | 'CREDENTIALS' | 'BALLOTS' | 'COUNT'} step
+ * @property {number} done
+ * @property {number} total
+ */
+
+/**
+ * @typedef {object} VerifyOptions
+ * @property {(progress: Progress) => void} [onProgress] is called often
+ * @property {AbortSignal} [signal] ends the verification
+ * @property {ShareChecker} [checker] such as `checkInWorker`; the calling thread by default
+ * @property {number} [shares] how many parts of the work the checker gets at once; 1 by default
+ */
+
+/**
+ * @param {PollRecord} record
+ * @param {(progress: Progress) => void} onProgress
+ * @returns {(checked: Checked) => void}
+ */
+function counter({ setup: { weights }, ballots }, onProgress) {
+  const done = { credentials: 0, ballots: 0 };
+  return (checked) => {
+    done.credentials += checked.credentials;
+    done.ballots += checked.ballots;
+    onProgress(
+      done.credentials < weights.size
+        ? { step: 'CREDENTIALS', done: done.credentials, total: weights.size }
+        : { step: 'BALLOTS', done: done.ballots, total: ballots.length },
+    );
+  };
+}
+
+/**
+ * @param {Blob} file
+ * @param {PollRecord} record
+ * @param {VerifyOptions} options
+ * @returns {Promise<Choice[]>} the sums of the ballots that count
+ */
+async function checkAllShares(file, record, { onProgress = () => {}, signal, checker = checkShare, shares = 1 }) {
+  const ended = new AbortController();
+  const end = () => ended.abort(signal?.reason);
+  signal?.throwIfAborted();
+  signal?.addEventListener('abort', end);
+  const onChecked = counter(record, onProgress);
+  const running = sharesOf(file, record, shares).map((share) => checker(share, onChecked, ended.signal));
+  running.forEach((share) => share.catch(() => undefined)); // only the first fault in the file's order is thrown
+  try {
+    let sums = emptySums(record.setup.election);
+    for (const share of running) {
+      const ofShare = (await share).map(({ alpha, beta }) => ({ alpha: Element.decode(alpha), beta: Element.decode(beta) }));
+      sums = addChoices(sums, ofShare);
+    }
+    return sums;
+  } finally {
+    signal?.removeEventListener('abort', end);
+    end();
+  }
+}
+
+/**
+ * @param {Blob} file is read in pieces, twice
+ * @param {VerifyOptions} [options]
+ * @returns {Promise<VerifiedRecord>}
+ * @throws {LedgerError} whose reason is the name of a `PollFault`; UNSUPPORTED and TOO_LARGE leave open whether the
+ *   record is valid. Any other error says nothing about the record.
+ */
+export async function verifyRecord(file, options = {}) {
+  const { onProgress, signal } = options;
+  const record = await PollRecord.read(file, (done) => {
+    signal?.throwIfAborted();
+    onProgress?.({ step: 'READING', done, total: file.size });
+  });
+  const { setup, ballots, counted, result, lastEvent } = record;
+  const holders = await checkTrustees(setup);
+  const sums = await checkAllShares(file, record, options);
+  onProgress?.({ step: 'COUNT', done: 0, total: 1 });
+  await checkCount(record, holders, sums);
+  signal?.throwIfAborted();
+  return {
+    election: setup.election,
+    credentials: setup.weights.size,
+    hasWeights: [...setup.weights.values()].some((weight) => weight !== 1),
+    ballots: ballots.length,
+    counted: counted.size,
+    trustees: holders.map(({ threshold, verificationKeys }) => ({ threshold, size: verificationKeys.length })),
+    result,
+    lastEvent,
+  };
+}
