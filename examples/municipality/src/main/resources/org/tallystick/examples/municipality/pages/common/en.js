@@ -1,4 +1,6 @@
 export default {
+  'files.hint': 'Drop here, or press to choose',
+  'files.many': '{count:number} files',
   'frame.needHelp': 'Need help? Call or visit us: {help}.',
   'welcome.title': 'Welcome',
   'welcome.question': 'What do you want to do?',

@@ -1,4 +1,6 @@
 export default {
+  'files.hint': 'Sleep hierheen, of druk om te kiezen',
+  'files.many': '{count:number} bestanden',
   'frame.needHelp': 'Hulp nodig? Bel of kom langs: {help}.',
   'welcome.title': 'Welkom',
   'welcome.question': 'Wat wilt u doen?',

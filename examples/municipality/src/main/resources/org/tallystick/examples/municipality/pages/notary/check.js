@@ -5,6 +5,7 @@
 /** @import { Proven } from './verdict.js' */
 import { anchorNote } from '../../js/page/anchors.js';
 import { safeText } from '../../tallystick.js';
+import { dropField } from '../common/drop-field.js';
 import {
   card,
   disclosure,
@@ -19,7 +20,7 @@ import {
   problem,
   selectField,
 } from '../kit/kit.js';
-import { dropField, hashingBar, openProof, saveProof } from './files.js';
+import { hashingBar, openProof, saveProof } from './files.js';
 import { proofForOne } from './proof-file.js';
 import { t } from './texts.js';
 import { compareFiles, existedBy, verifyNotarized } from './verdict.js';

@@ -1,7 +1,5 @@
 export default {
   'notary.title': 'Notary',
-  'files.hint': 'Drop here, or press to choose',
-  'files.many': '{count:number} files',
   'record.tab': 'Record',
   'record.title': 'Record that documents exist',
   'record.lead': 'Prove later that you had a document today. It stays on your own device.',

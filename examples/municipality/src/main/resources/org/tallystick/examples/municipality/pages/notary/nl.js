@@ -1,7 +1,5 @@
 export default {
   'notary.title': 'Notaris',
-  'files.hint': 'Sleep hierheen, of druk om te kiezen',
-  'files.many': '{count:number} bestanden',
   'record.tab': 'Vastleggen',
   'record.title': 'Leg vast dat documenten bestaan',
   'record.lead': 'Bewijs later dat u een document vandaag al had. Het blijft op uw eigen apparaat.',

@@ -4,6 +4,7 @@
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { Proven } from './verdict.js' */
 import { fromHex } from '../../tallystick.js';
+import { dropField } from '../common/drop-field.js';
 import {
   buttons,
   card,
@@ -27,7 +28,7 @@ import {
   ticket,
   write,
 } from '../kit/kit.js';
-import { dropField, hashingBar, openProof, saveProof } from './files.js';
+import { hashingBar, openProof, saveProof } from './files.js';
 import { prepareProof } from './proof-file.js';
 import { t } from './texts.js';
 import { verifyNotarized } from './verdict.js';

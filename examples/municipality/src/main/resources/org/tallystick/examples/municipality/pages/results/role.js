@@ -1,6 +1,15 @@
-// The public pages with the results of polls, and their verifier.
+// The public pages with the results of polls, and their verifier. They need no key and no sign-in.
 /** @import { Screen } from '../kit/router.js' */
+import { drawList } from './list.js';
+import { drawPoll } from './poll.js';
 import { t } from './texts.js';
+import { drawVerifierAtTown } from './verifier-at-town.js';
+
+export const narrow = true;
 
 /** @type {Record<string, Screen>} */
-export const screens = { '': { title: t('results.title'), draw: () => [] } };
+export const screens = {
+  '': { tab: t('list.tab'), title: t('list.title'), draw: drawList },
+  poll: { under: '', title: t('poll.title'), draw: drawPoll },
+  verify: { tab: t('verify.tab'), title: t('verify.title'), draw: drawVerifierAtTown },
+};

@@ -82,11 +82,12 @@ function combine({ threshold }, factors) {
  * @param {Choice[]} sums of the ballots that count, for each choice of all questions
  * @throws {LedgerError} TALLY, DECRYPTION, TOO_FEW_DECRYPTIONS, RESULT, MALFORMED, POINT, SCALAR
  */
-export async function checkCount({ setup: { election }, counted, tally, decryptions, result }, holders, sums) {
+export async function checkCount(record, holders, sums) {
+  const { setup, counted, weight, tally, decryptions, result } = record;
+  const { election } = setup;
   if (!tally) {
     return;
   }
-  const weight = [...counted.values()].reduce((total, ballot) => total + ballot.weight, 0);
   const isSum = JSON.stringify(flatten(election, tally.sums)) === JSON.stringify(encodeCiphertexts(sums));
   const hasSize = tally.ballots === counted.size && tally.weight === weight;
   check(isSum && hasSize, 'the encrypted tally is not the sum of the ballots', 'TALLY');

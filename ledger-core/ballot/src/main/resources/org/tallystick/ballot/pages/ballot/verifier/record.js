@@ -102,6 +102,11 @@ export class PollRecord {
     return record;
   }
 
+  /** The weight of all ballots that count. */
+  get weight() {
+    return this.ballots.reduce((total, { weight }) => total + weight, 0);
+  }
+
   get setup() {
     check(this.#setup, 'the record has no event Setup', 'ORDER');
     return this.#setup;

@@ -15,9 +15,9 @@ import { checkTrustees } from './trustees.js';
  * @typedef {object} VerifiedRecord
  * @property {Election} election
  * @property {number} credentials how many are listed
- * @property {boolean} hasWeights whether a ballot can count as more than one
  * @property {number} ballots all, also those that a later one of the same credential has replaced
  * @property {number} counted the ballots that count
+ * @property {number} weight of those together; their number, unless credentials have weights
  * @property {{threshold: number, size: number}[]} trustees the groups that must all decrypt
  * @property {number[][] | undefined} result the count for each choice of each question; absent if the record ends earlier
  * @property {{height: number, type: string, hash: string | undefined}} lastEvent its hash fixes the whole record
@@ -96,7 +96,7 @@ export async function verifyRecord(file, options = {}) {
     signal?.throwIfAborted();
     onProgress?.({ step: 'READING', done, total: file.size });
   });
-  const { setup, ballots, counted, result, lastEvent } = record;
+  const { setup, ballots, counted, weight, result, lastEvent } = record;
   const holders = await checkTrustees(setup);
   const sums = await checkAllShares(file, record, options);
   onProgress?.({ step: 'COUNT', done: 0, total: 1 });
@@ -105,9 +105,9 @@ export async function verifyRecord(file, options = {}) {
   return {
     election: setup.election,
     credentials: setup.weights.size,
-    hasWeights: [...setup.weights.values()].some((weight) => weight !== 1),
     ballots: ballots.length,
     counted: counted.size,
+    weight,
     trustees: holders.map(({ threshold, verificationKeys }) => ({ threshold, size: verificationKeys.length })),
     result,
     lastEvent,

@@ -1,0 +1,82 @@
+// Lets the reader check a poll: with one button, or with its files and another program.
+/** @import { Child } from '../../parts.js' */
+/** @import { ProvenPoll } from '../ballot/relays.js' */
+import { compareWithHead } from '../ballot/verifier/ledger.js';
+import { button, card, disclosure, download, el, link, output, refuse, row, settings } from '../kit/kit.js';
+import { t } from './texts.js';
+import { verdictOf, verification } from './verification.js';
+
+/**
+ * The record as far as the proved head goes, although an open poll may have more ballots by now.
+ * @param {ProvenPoll} poll
+ * @param {string} relay
+ */
+function recordAddress({ head }, relay) {
+  return `${relay}/polls/${head.poll}/record.bel${head.phase === 'OPEN' ? `?ballots=${head.turnout}` : ''}`;
+}
+
+/**
+ * @param {string} address
+ * @param {AbortSignal} signal
+ * @returns {Promise<Blob>} the browser keeps a large one on its disk
+ */
+async function fetchRecord(address, signal) {
+  const response = await fetch(address, { credentials: 'omit', cache: 'no-store', signal }).catch(() => undefined);
+  const file = response?.ok && (await response.blob().catch(() => undefined));
+  return file || refuse('UNREACHABLE');
+}
+
+/** @param {string[]} lines */
+function commands(...lines) {
+  return el('pre.commands', { translate: 'no', lang: 'en' }, lines.join('\n'));
+}
+
+/**
+ * @param {ProvenPoll} poll
+ * @param {string} relay
+ */
+function otherPrograms(poll, relay) {
+  const id = poll.head.poll;
+  const saveProof = () => download(`${id}.proof`, poll.proof.file);
+  return disclosure(
+    t('others.title'),
+    el('p', t('others.files')),
+    row(
+      el('a.go', { href: recordAddress(poll, relay), download: `${id}.bel` }, t('others.record')),
+      el('button', { onclick: saveProof }, t('others.proof')),
+    ),
+    el('p', t('others.belenios')),
+    commands('belenios-tool election verify', 'sirona election verify'),
+    el('p.soft', t('others.limits')),
+    el('p', t('others.ours')),
+    commands(`tallystick verify-poll ${id}.bel --proof ${id}.proof --genesis genesis.json`),
+    el('p.soft', t('others.chain'), ' ', el('code.whole', settings.chainId)),
+    el('p', link('results/verify', t('others.page'))),
+  );
+}
+
+/**
+ * @param {ProvenPoll} poll whose election is fixed
+ * @param {string} relay from which the record is fetched
+ * @param {AbortSignal} signal aborts when the reader leaves
+ * @returns {Child}
+ */
+export function checkYourself(poll, relay, signal) {
+  const { head, proof } = poll;
+  const { element, verify } = verification({ usesWorkers: true, signal });
+  const run = () =>
+    verdictOf(async () => {
+      const record = await verify((stop) => fetchRecord(recordAddress(poll, relay), stop));
+      compareWithHead(record, head);
+      return { record, ledger: { head, proof } };
+    });
+  const result = output();
+  return card(
+    t('yourself.title'),
+    el('p', t('yourself.lead')),
+    row(button({ label: t('yourself.button'), run }, result, { primary: true })),
+    element,
+    result,
+    otherPrograms(poll, relay),
+  );
+}

@@ -1,0 +1,89 @@
+// One poll: where it stands, its result, and how to check it. Every figure is from a proof that this browser has verified.
+/** @import { Child } from '../../parts.js' */
+/** @import { ProvenPoll } from '../ballot/relays.js' */
+/** @import { Screen } from '../kit/router.js' */
+/** @import { Standing } from './standing.js' */
+import { countsIn } from '../ballot/verifier/ledger.js';
+import { card, disclosure, el, formatList, formatNumber, keyFigures, note, problem, refuse } from '../kit/kit.js';
+import { promises, promisesTitle } from '../vote/promises.js';
+import { formatShare, questionChart } from './chart.js';
+import { budgetOf } from './chart-rows.js';
+import { checkYourself } from './check-yourself.js';
+import { findRelays } from './relays.js';
+import { standingOf } from './standing.js';
+import { t } from './texts.js';
+
+const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
+
+/**
+ * @param {ProvenPoll} poll
+ * @param {Standing} standing
+ */
+function standingWords({ head, terms }, standing) {
+  const { opens, closes, minTurnout } = terms;
+  const words = t(`poll.${standing}`, { opens, closes, deadline: head.deadline.at, least: minTurnout });
+  const toVote = standing === 'OPEN' && el('p', el('a', { href: 'vote.html' }, t('poll.vote')));
+  return standing === 'COUNTED' ? el('p.soft', words) : note(standing === 'OPEN' ? 'good' : 'warn', words, toVote);
+}
+
+/** @param {ProvenPoll} poll */
+function turnoutFigures({ head: { turnout }, terms: { credentials } }) {
+  return keyFigures(
+    [t('poll.ballots'), formatNumber(turnout)],
+    [t('poll.letters'), formatNumber(credentials.size)],
+    [t('poll.turnout'), formatShare(turnout / credentials.size)],
+  );
+}
+
+/** @param {ProvenPoll} poll */
+function charts(poll) {
+  const { head, election } = poll;
+  const counts = election && countsIn(election, head);
+  return counts?.map((ofQuestion, place) =>
+    questionChart(/** @type {any} */ (election).questions[place], ofQuestion, head.turnout, budgetOf(poll, place)),
+  );
+}
+
+/** @param {ProvenPoll} poll */
+function origin({ terms, proof }) {
+  return card(
+    t('origin.title'),
+    el('p', t('origin.trustees', { names: formatList(terms.trustees), threshold: terms.threshold })),
+    el('p', t('origin.proved', { names: formatList(proof.signers), time: proof.time })),
+    proof.recoveries.map(({ height }) => note('warn', t('origin.recovery', { height }))),
+    disclosure(promisesTitle(), promises(terms)),
+  );
+}
+
+/**
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @returns {Promise<Child>}
+ */
+async function drawProven(id, signal) {
+  const relays = await findRelays();
+  const [poll, now] = await Promise.all([POLL_ID.test(id) && relays.provePoll(id), relays.time()]);
+  if (!poll) {
+    refuse('NoPollHere');
+  }
+  const { terms, election } = poll;
+  const { name, description } = election ?? terms;
+  const standing = standingOf(poll, now);
+  const hasRecord = election && standing !== 'SOON' && standing !== 'WITHDRAWN';
+  return [
+    card(name, description && el('p', description), hasRecord && turnoutFigures(poll), standingWords(poll, standing)),
+    charts(poll),
+    hasRecord && checkYourself(poll, relays.url, signal),
+    origin(poll),
+  ];
+}
+
+/** @type {Screen['draw']} */
+export function drawPoll({ id = '' }, signal) {
+  return drawProven(id, signal).catch((error) => {
+    if (error.reason === 'BAD_PROOF') {
+      return note('bad', t('poll.unproven'));
+    }
+    return error.recovery ? problem(error) : Promise.reject(error);
+  });
+}

@@ -1,0 +1,19 @@
+// The relays from which these pages get their proofs and files.
+import { Relays } from '../ballot/relays.js';
+import { settings, storedTrust } from '../kit/kit.js';
+
+/** @returns {string} the relay of the gateway that has served the page */
+export function ownRelay() {
+  return new URL('../relay', location.href).href;
+}
+
+/** What this browser was told to trust on the ledger's page. */
+export function presentTrust() {
+  const { checkpoint, acceptRecoveries = [] } = storedTrust(settings.chainId);
+  return { checkpoint, acceptRecoveries };
+}
+
+/** @returns {Promise<Relays>} */
+export function findRelays() {
+  return Relays.around(ownRelay(), { chainId: settings.chainId, ...presentTrust() });
+}

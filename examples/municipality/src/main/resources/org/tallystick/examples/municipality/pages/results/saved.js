@@ -1,0 +1,25 @@
+// The entry of a saved copy of the verifier. One file cannot start a worker of modules, so it uses one processor core.
+/** @import { Schema } from '../../tallystick.js' */
+import { fromHex, readGenesis } from '../../tallystick.js';
+import { showSavedPage } from '../kit/saved-page.js';
+import { t } from './texts.js';
+import { drawVerifier } from './verifier.js';
+
+/**
+ * What a saved copy trusts. Bytes are hexadecimal.
+ * @typedef {object} BuiltIn
+ * @property {{genesis: string, schema: Schema, checkpoint?: string, acceptRecoveries: readonly string[]}} [ledger]
+ */
+
+/** @param {NonNullable<BuiltIn['ledger']>} builtIn */
+async function readLedger({ genesis, schema, checkpoint, acceptRecoveries }) {
+  const trust = { checkpoint: checkpoint ? fromHex(checkpoint) : undefined, acceptRecoveries };
+  return { genesis: await readGenesis(fromHex(genesis)), schema, trust };
+}
+
+/** @param {BuiltIn} builtIn */
+async function draw({ ledger }) {
+  return drawVerifier({ ledger: ledger && (await readLedger(ledger)), usesWorkers: false });
+}
+
+showSavedPage({ title: t('verify.title'), draw });

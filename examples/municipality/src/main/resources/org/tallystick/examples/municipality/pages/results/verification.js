@@ -1,0 +1,134 @@
+// Runs a verification with a progress bar, and puts its verdict into words.
+/** @import { Child } from '../../parts.js' */
+/** @import { Proof } from '../../tallystick.js' */
+/** @import { Head } from '../ballot/verifier/ledger.js' */
+/** @import { Progress, VerifiedRecord } from '../ballot/verifier/verify.js' */
+import { LedgerError } from '../../tallystick.js';
+import { verifyRecord } from '../ballot/verifier/verify.js';
+import { checkInWorker } from '../ballot/verifier/workers.js';
+import { el, fill, formatList, note, problem, progressBar } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @typedef {{record: VerifiedRecord, ledger?: {head: Head, proof: Proof}}} Findings */
+
+const MAX_WORKERS = 8;
+
+/** A smaller file is not worth another worker. */
+const BYTES_A_WORKER = 100_000;
+
+/** The faults for which the reader gets one sentence. The technical message follows it. */
+const FAULTS = /** @type {const} */ ({
+  file: ['ARCHIVE', 'MALFORMED', 'CHAIN', 'ORDER', 'POINT', 'SCALAR'],
+  key: ['TRUSTEES', 'ELECTION_KEY'],
+  list: ['CREDENTIAL_LIST'],
+  voter: ['UNLISTED_CREDENTIAL', 'SIGNATURE', 'REPLAY'],
+  ballot: ['OTHER_ELECTION', 'CHOICE_PROOF', 'BLANK_PROOF', 'OVERALL_PROOF'],
+  tally: ['TALLY'],
+  result: ['DECRYPTION', 'TOO_FEW_DECRYPTIONS', 'RESULT'],
+  proof: ['BAD_PROOF'],
+  otherRecord: ['OTHER_POLL', 'OTHER_RECORD'],
+  otherFigures: ['OTHER_FIGURES'],
+});
+
+/** These leave open whether the record is right. */
+const UNDECIDED = ['UNSUPPORTED', 'TOO_LARGE'];
+
+/** @param {Blob} file */
+function workersFor({ size }) {
+  const wanted = Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS, Math.ceil(size / BYTES_A_WORKER));
+  return { checker: checkInWorker, shares: Math.max(1, wanted) };
+}
+
+/**
+ * A progress bar with a button that stops, and the function that moves it.
+ * @param {{usesWorkers: boolean, signal?: AbortSignal}} options the signal stops it too
+ */
+export function verification({ usesWorkers, signal }) {
+  const bar = progressBar(1);
+  const words = el('p.soft');
+  let running = new AbortController();
+  const stop = () => running.abort();
+  signal?.addEventListener('abort', stop);
+  const element = el('div', { hidden: true }, bar.element, words, el('button', { type: 'button', onclick: stop }, t('progress.stop')));
+
+  /** @param {Progress} progress */
+  function onProgress({ step, done, total }) {
+    bar.show(total > 0 ? done / total : 0);
+    fill(words, t(`progress.${step}`, { done, total }));
+  }
+
+  /**
+   * @param {(stop: AbortSignal) => Blob | Promise<Blob>} source of the record
+   * @returns {Promise<VerifiedRecord>}
+   */
+  async function verify(source) {
+    running = new AbortController();
+    element.hidden = false;
+    onProgress({ step: 'READING', done: 0, total: 0 });
+    try {
+      const file = await source(running.signal);
+      return await verifyRecord(file, { onProgress, signal: running.signal, ...(usesWorkers && workersFor(file)) });
+    } catch (error) {
+      throw running.signal.aborted ? running.signal.reason : error;
+    } finally {
+      element.hidden = true;
+    }
+  }
+
+  return { element, verify, stop };
+}
+
+/**
+ * Nothing is green unless the record has a result and is that of the ledger.
+ * @param {Findings} findings
+ */
+function validWords({ record, ledger }) {
+  const { ballots, counted, credentials, result } = record;
+  const checked = [
+    t('valid.ballots', { count: ballots, credentials }),
+    counted < ballots && t('valid.replaced', { count: ballots - counted }),
+    t(result ? 'valid.result' : 'valid.noResult'),
+    ledger && t('valid.ledger', { names: formatList(ledger.proof.signers), time: ledger.proof.time }),
+  ];
+  const complete = ledger ? 'valid.right' : 'valid.inItself';
+  return note(
+    result && ledger ? 'good' : 'warn',
+    el('strong', t(result ? complete : 'valid.soFar')),
+    el('ul', checked.map((line) => line && el('li', line))),
+    !ledger && el('p', t('valid.noLedger')),
+    ledger?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
+    el('p', t('valid.onlyPeople')),
+  );
+}
+
+/** @param {unknown} error */
+function faultWords(error) {
+  if (error instanceof DOMException) {
+    return note('warn', t(error.name === 'AbortError' ? 'verdict.stopped' : 'verdict.unreadable'));
+  }
+  if (!(error instanceof LedgerError)) {
+    throw error;
+  }
+  if (error.recovery) {
+    return problem(error);
+  }
+  const detail = el('small', { lang: 'en' }, `${error.reason}: ${error.message}`);
+  if (UNDECIDED.includes(error.reason)) {
+    return note('warn', el('strong', t('verdict.undecided')), detail);
+  }
+  const kinds = /** @type {(keyof FAULTS)[]} */ (Object.keys(FAULTS));
+  const kind = kinds.find((name) => FAULTS[name].some((fault) => fault === error.reason));
+  if (!kind) {
+    throw error;
+  }
+  return note('bad', el('strong', t('verdict.wrong')), el('p', t(`fault.${kind}`)), el('p', t('verdict.report')), detail);
+}
+
+/**
+ * @param {() => Promise<Findings>} check
+ * @param {(findings: Findings) => Child} [more] what follows the verdict on a valid record
+ * @returns {Promise<Child>}
+ */
+export function verdictOf(check, more) {
+  return check().then((findings) => [validWords(findings), more?.(findings)], faultWords);
+}

@@ -1,0 +1,71 @@
+// The verifier's screen, at the town and in a saved copy. It sends nothing.
+/** @import { Child } from '../../parts.js' */
+/** @import { TrustedLedger } from '../ballot/verifier/ledger.js' */
+/** @import { Findings } from './verification.js' */
+import { compareWithHead, readLedgerProof } from '../ballot/verifier/ledger.js';
+import { dropField } from '../common/drop-field.js';
+import { card, disclosure, el, ensure, facts, form, formatList, formatNumber } from '../kit/kit.js';
+import { questionChart } from './chart.js';
+import { t } from './texts.js';
+import { verdictOf, verification } from './verification.js';
+
+const MAX_PROOF_BYTES = 16 << 20;
+
+/**
+ * What the file says. Its maker chose the texts, so they stand apart from the verdict.
+ * @param {Findings} findings
+ */
+function contents({ record: { election, trustees, result, weight, counted, lastEvent } }) {
+  const groups = trustees.map(({ threshold, size }) => t('contents.group', { threshold, size }));
+  const particulars = facts(
+    [t('contents.name'), election.name],
+    [t('contents.id'), el('code', election.uuid)],
+    [t('contents.trustees'), formatList(groups)],
+    [t('contents.weight'), weight === counted ? null : formatNumber(weight)],
+    [t('contents.lastEvent'), el('code.whole', lastEvent.hash)],
+  );
+  const charts = result?.map((counts, place) => questionChart(election.questions[place], counts, weight));
+  return [card(t('contents.title'), particulars), charts];
+}
+
+/** @param {TrustedLedger} ledger */
+function trustPanel({ genesis }) {
+  const identity = facts([t('trust.name'), genesis.network], [t('trust.id'), el('code.whole', genesis.chainId)]);
+  return disclosure(t('trust.title'), el('p', t('trust.compare')), identity);
+}
+
+/**
+ * @param {object} options
+ * @param {TrustedLedger} [options.ledger] without it, no proof is asked for
+ * @param {boolean} options.usesWorkers
+ * @param {AbortSignal} [options.signal]
+ * @returns {Child}
+ */
+export function drawVerifier({ ledger, ...options }) {
+  const recordField = dropField(t('verify.record'), 'record', { required: true });
+  const proofField = dropField(t('verify.proof'), 'proof');
+  const { element, verify, stop } = verification(options);
+
+  /** @returns {Promise<Findings>} */
+  async function check() {
+    const [[file], [proofFile]] = [recordField.files(), proofField.files()];
+    if (!ledger || !proofFile) {
+      return { record: await verify(() => file) };
+    }
+    ensure(proofFile.size <= MAX_PROOF_BYTES, 'NoPollProof');
+    const { proof, headOf } = await readLedgerProof(new Uint8Array(await proofFile.arrayBuffer()), ledger);
+    const record = await verify(() => file);
+    const head = headOf(record.election.uuid);
+    compareWithHead(record, head);
+    return { record, ledger: { head, proof } };
+  }
+
+  const fields = [recordField.element, ledger && proofField.element, element];
+  const checkForm = form(fields, { label: t('verify.button'), run: () => verdictOf(check, contents) });
+  // A verdict must not stand beside other files than those that it is about.
+  checkForm.querySelector('form')?.addEventListener('change', () => {
+    stop();
+    checkForm.lastElementChild?.replaceChildren();
+  });
+  return [el('p.lead', t('verify.lead')), el('div.verifier', checkForm), ledger && trustPanel(ledger)];
+}
