@@ -1,7 +1,8 @@
 // The election of Belenios: the questions and the key of a poll. docs/reference/ballots.md has the formats.
-import { fromHex, fromUtf8, sha256, utf8 } from '../../js/client/bytes.js';
+import { fromHex, sha256, utf8 } from '../../js/client/bytes.js';
 import { check } from '../../js/client/errors.js';
 import { Element } from './group.js';
+import { parseJson } from './json.js';
 
 /**
  * @typedef {object} Question
@@ -24,7 +25,10 @@ import { Element } from './group.js';
 
 const VERSION = 1;
 const GROUP = 'Ed25519';
-const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,}$/;
+const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,128}$/;
+
+/** The most choices in all questions, and the highest maximum of a question. */
+const MAX_CHOICES = 1_000;
 
 /**
  * A hash as Belenios shows it to people: in Base64 without padding.
@@ -56,22 +60,26 @@ function checkQuestion(question) {
   const { question: text, answers, min, max, blank = false } = question ?? {};
   const hasTexts = Array.isArray(answers) && [text, ...answers].every((item) => typeof item === 'string');
   check(hasTexts && answers.length > 0 && typeof blank === 'boolean', 'a question is malformed');
-  const hasRange = Number.isInteger(min) && Number.isInteger(max) && min >= 0 && min <= max && max <= answers.length;
-  check(hasRange, 'the least and most choices of a question do not fit its answers');
+  const hasRange = Number.isInteger(min) && Number.isInteger(max) && min >= 0 && min <= max;
+  check(hasRange, 'the least and most choices of a question are no range');
+  check(max <= MAX_CHOICES, `a question has a maximum above ${MAX_CHOICES}`, 'TOO_LARGE');
 }
 
 /**
  * @param {Uint8Array} bytes as they are stored
  * @returns {Promise<Election>}
- * @throws {LedgerError} UNSUPPORTED for another version, group or kind of question; MALFORMED; POINT; ELECTION_KEY
+ * @throws {LedgerError} UNSUPPORTED for another version, group or kind of question; TOO_LARGE; MALFORMED; POINT; ELECTION_KEY
  */
 export async function readElection(bytes) {
   const { version, group, uuid, name, description, questions, public_key: encodedKey } = parseObject(bytes);
+  check(Number.isInteger(version) && typeof group === 'string', 'the election names no version, or no group');
   check(version === VERSION, `version ${version} of the protocol is not supported`, 'UNSUPPORTED');
   check(group === GROUP, `the group ${group} is not supported`, 'UNSUPPORTED');
   const hasTexts = [uuid, name, description].every((text) => typeof text === 'string') && UUID.test(uuid);
   check(hasTexts && Array.isArray(questions) && questions.length > 0, 'the election is malformed');
   questions.forEach(checkQuestion);
+  const choices = questions.reduce((sum, question) => sum + choiceCount(question), 0);
+  check(choices <= MAX_CHOICES, `the election has more than ${MAX_CHOICES} choices`, 'TOO_LARGE');
   const key = Element.decode(encodedKey).withTable();
   check(!key.isIdentity, 'the key of the election is the identity', 'ELECTION_KEY');
   return { uuid, name, description, questions, key, fingerprint: await compactHash(bytes) };
@@ -83,12 +91,7 @@ export async function readElection(bytes) {
  * @throws {LedgerError} MALFORMED unless it is an object
  */
 export function parseObject(json) {
-  let value;
-  try {
-    value = JSON.parse(typeof json === 'string' ? json : fromUtf8(json));
-  } catch {
-    value = undefined;
-  }
-  check(value?.constructor === Object, 'a message is not a JSON object');
+  const value = parseJson(json);
+  check(typeof value === 'object' && value !== null && !Array.isArray(value), 'a message is not a JSON object');
   return value;
 }

@@ -41,7 +41,7 @@ export default {
   'chart.several': 'A voter could make up to {max} choices, so the shares can add up to more than 100%.',
   'chart.winners': '{count} plans win. They cost {spent:money} of the budget of {amount:money}.',
   'chart.winners.one': '{count} plan wins. It costs {spent:money} of the budget of {amount:money}.',
-  'chart.rule': 'The plan with the most votes comes first. A plan that no longer fits the budget is passed over.',
+  'chart.rule': 'Most votes first; with equal votes, the cheaper plan. A plan without votes, or that no longer fits, is skipped.',
   'chart.wins': 'Wins',
   'chart.cost': 'Costs {cost:money}',
   'chart.left': 'Costs {cost:money}; {left:money} is left',

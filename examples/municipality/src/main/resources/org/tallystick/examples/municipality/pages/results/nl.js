@@ -41,7 +41,7 @@ export default {
   'chart.several': 'Een kiezer mocht tot {max} keuzes maken. Samen kunnen de delen dus meer dan 100% zijn.',
   'chart.winners': '{count} plannen winnen. Ze kosten {spent:money} van het budget van {amount:money}.',
   'chart.winners.one': '{count} plan wint. Het kost {spent:money} van het budget van {amount:money}.',
-  'chart.rule': 'Het plan met de meeste stemmen gaat voor. Een plan dat niet meer in het budget past, wordt overgeslagen.',
+  'chart.rule': 'Meeste stemmen eerst; bij gelijke stand het goedkoopste. Een plan zonder stemmen, of dat niet past, valt af.',
   'chart.wins': 'Wint',
   'chart.cost': 'Kost {cost:money}',
   'chart.left': 'Kost {cost:money}; {left:money} over',

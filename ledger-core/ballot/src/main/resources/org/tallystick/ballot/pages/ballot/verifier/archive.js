@@ -1,6 +1,7 @@
 // Reads the tar archive of a record. It keeps only one window of the file in memory.
-import { fromUtf8, toHex } from '../../../js/client/bytes.js';
+import { toHex } from '../../../js/client/bytes.js';
 import { check } from '../../../js/client/errors.js';
+import { textOf } from '../json.js';
 
 /**
  * Where the content of an entry stands in the file.
@@ -10,15 +11,16 @@ import { check } from '../../../js/client/errors.js';
 /** @typedef {Place & {content: Uint8Array<ArrayBuffer>}} Entry */
 
 /** The largest entry. The longest list of credentials must fit. */
-export const MAX_ENTRY_BYTES = 64 << 20;
+const MAX_ENTRY_BYTES = 40 << 20;
 
 const BLOCK = 512;
 const WINDOW_BYTES = 4 << 20;
 const OCTAL = 8;
 
-/** The fields of a header that are read, each from a place and before another. */
-const FIELDS = { name: [0, 100], size: [124, 136], checksum: [148, 156], type: [156, 157] };
-const PLAIN_FILE = '0';
+/** The one form of a header that Belenios writes. Its groups are the name, the size and the checksum. */
+const HEADER = /^([A-Za-z0-9.]{1,99})\0+0000644\0(?:0000000\0){2}([0-7]{11})\0[0-7]{11}\0([0-7]{6})\0 0\0{355}$/;
+const CHECKSUM_FIELD = [148, 156];
+const SPACE = 0x20;
 
 /**
  * @param {Blob} file
@@ -38,16 +40,12 @@ function windowOn(file) {
 
 /** @param {Uint8Array} header */
 function readHeader(header) {
-  const field = (/** @type {number[]} */ [from, to]) =>
-    String.fromCharCode(...header.subarray(from, to)).replace(/[\0 ]+$/, '');
-  const octal = (/** @type {number[]} */ range) => (/^[0-7]+$/.test(field(range)) ? parseInt(field(range), OCTAL) : NaN);
-  const [from, to] = FIELDS.checksum;
-  const checksum = header.slice().fill(' '.charCodeAt(0), from, to).reduce((sum, byte) => sum + byte, 0);
-  const size = octal(FIELDS.size);
-  const isHeader = octal(FIELDS.checksum) === checksum && field(FIELDS.type) === PLAIN_FILE && size >= 0;
-  check(isHeader, 'the file is not an archive of plain files', 'ARCHIVE');
+  const [, name, octalSize, checksum] = HEADER.exec(String.fromCharCode(...header)) ?? [];
+  const sum = header.slice().fill(SPACE, ...CHECKSUM_FIELD).reduce((total, byte) => total + byte, 0);
+  check(parseInt(checksum, OCTAL) === sum, 'the file is not an archive of Belenios', 'ARCHIVE');
+  const size = parseInt(octalSize, OCTAL);
   check(size <= MAX_ENTRY_BYTES, `an entry has more than ${MAX_ENTRY_BYTES} bytes`, 'TOO_LARGE');
-  return { name: field(FIELDS.name), size };
+  return { name, size };
 }
 
 /**
@@ -80,18 +78,6 @@ export async function checkedHash({ name, content }) {
   const isNamed = name === `${hash}.data.json` || name === `${hash}.event.json`;
   check(isNamed, 'an entry is not named by the hash of its content', 'ARCHIVE');
   return hash;
-}
-
-/**
- * @param {Uint8Array} content
- * @throws {LedgerError} MALFORMED unless it is UTF-8
- */
-export function textOf(content) {
-  try {
-    return fromUtf8(content);
-  } catch {
-    check(false, 'an entry is not UTF-8');
-  }
 }
 
 /**

@@ -2,10 +2,12 @@
 import { check } from '../../../js/client/errors.js';
 import { challengeOf, encodeCiphertexts } from '../claims.js';
 import { choiceCount } from '../election.js';
-import { Element, GENERATOR, invert, mod, parseScalar, sumOf } from '../group.js';
+import { GENERATOR, invert, mod, parseScalar, sumOf } from '../group.js';
+import { decodeFor } from './elements.js';
 
 /** @import { Choice } from '../ballot.js' */
 /** @import { Election } from '../election.js' */
+/** @import { Element } from '../group.js' */
 /** @import { Decryption, PollRecord } from './record.js' */
 /** @import { KeyHolders } from './trustees.js' */
 
@@ -34,7 +36,7 @@ async function checkDecryption(election, sums, key, decryption) {
   const context = `decrypt|${election.fingerprint}|${key.encode()}`;
   const factors = [];
   for (const [place, { alpha }] of sums.entries()) {
-    const factor = Element.decode(encodedFactors[place]);
+    const factor = decodeFor(encodedFactors[place], 'DECRYPTION');
     const [challenge, response] = [parseScalar(proofs[place].challenge), parseScalar(proofs[place].response)];
     const commitments = [
       GENERATOR.times(response).plus(key.times(challenge)),
@@ -80,7 +82,7 @@ function combine({ threshold }, factors) {
  * @param {PollRecord} record
  * @param {KeyHolders[]} holders
  * @param {Choice[]} sums of the ballots that count, for each choice of all questions
- * @throws {LedgerError} TALLY, DECRYPTION, TOO_FEW_DECRYPTIONS, RESULT, MALFORMED, POINT, SCALAR
+ * @throws {LedgerError} TALLY, DECRYPTION, TOO_FEW_DECRYPTIONS, RESULT, MALFORMED, SCALAR
  */
 export async function checkCount(record, holders, sums) {
   const { setup, counted, weight, tally, decryptions, result } = record;

@@ -1,6 +1,6 @@
-// The forms of the messages in a record, other than election and ballot. Each message has exactly one text:
-// it is parsed, built again from its form, and must then give the same text.
+// The forms of the messages in a record, other than election, credentials and ballots.
 import { check } from '../../../js/client/errors.js';
+import { parseJson, textOf } from '../json.js';
 
 /**
  * Gives the parts of a parsed value that belong to it, or throws MALFORMED.
@@ -74,7 +74,8 @@ const pedersen = record({
 
 /** @type {Form<['Single', SingleTrustee] | ['Pedersen', PedersenTrustees]>} */
 function trusteeKind(parsed) {
-  const [kind, value] = list((item) => item)(parsed);
+  check(Array.isArray(parsed) && parsed.length === 2, 'a trustee is not a pair of kind and keys');
+  const [kind, value] = parsed;
   check(['Single', 'Pedersen'].includes(text(kind)), 'a kind of trustee is not supported', 'UNSUPPORTED');
   return kind === 'Single' ? [kind, single(value)] : [kind, pedersen(value)];
 }
@@ -89,31 +90,22 @@ export const CERTIFICATE = record({
   encryption: text,
 });
 export const COMMITMENTS = record({ coefexps: list(text) });
-export const CREDENTIALS = list(text);
 export const SIZED_TALLY = record({ num_tallied: count, total_weight: count, encrypted_tally: hash });
 export const TALLY = list(list(record({ alpha: text, beta: text })));
 export const OWNED = record({ owner: count, payload: hash });
 export const DECRYPTION = record({ decryption_factors: list(list(text)), decryption_proofs: list(list(proof)) });
 export const RESULT = record({ result: list(list(count)) });
 
-/** @param {string} json */
-function parse(json) {
-  try {
-    return JSON.parse(json);
-  } catch {
-    check(false, 'a message is not JSON');
-  }
-}
-
 /**
+ * Reads a message that has exactly one text: it is built again from its form, and must then be the same.
  * @template Value
  * @param {Form<Value>} form
- * @param {string} json
+ * @param {Uint8Array | string} json
  * @returns {Value}
- * @throws {LedgerError} MALFORMED
+ * @throws {LedgerError} MALFORMED, TOO_LARGE
  */
 export function readMessage(form, json) {
-  const value = form(parse(json));
-  check(JSON.stringify(value) === json, 'a message is not in its one form');
+  const value = form(parseJson(json));
+  check(JSON.stringify(value) === textOf(json), 'a message is not in its one form');
   return value;
 }

@@ -1,8 +1,10 @@
 // The first pass over a record: its entries, its chain of events, and which ballots count. It checks no proof.
 import { check } from '../../../js/client/errors.js';
 import { parseObject, readElection } from '../election.js';
-import { checkedHash, entriesOf, textOf } from './archive.js';
+import { parseJson, textOf } from '../json.js';
+import { checkedHash, entriesOf } from './archive.js';
 import * as messages from './messages.js';
+import { MAX_TRUSTEES } from './trustees.js';
 
 /** @import { Election } from '../election.js' */
 /** @import { Entry, Place } from './archive.js' */
@@ -20,13 +22,13 @@ import * as messages from './messages.js';
  */
 
 const VERSION = 1;
-const MAX_CREDENTIALS = 1_000_000;
-const MAX_BALLOTS = 1_000_000;
-const MAX_DECRYPTIONS = 64;
+const MAX_CREDENTIALS = 500_000;
+const MAX_TOTAL_WEIGHT = 1_000_000_000;
+const MAX_BALLOTS = 500_000;
 
 /** The event Setup refers to the most. */
 const MAX_WAITING_DATA = 4;
-const LISTED_CREDENTIAL = /^([0-9a-f]{64})(?:,([1-9]\d{0,8}))?$/;
+const LISTED_CREDENTIAL = /^([0-9a-f]{64})(?:,(0|[1-9]\d{0,17}))?$/;
 
 /** @type {Record<string, string[]>} for each type of event, the types that may stand before it */
 const MAY_FOLLOW = {
@@ -38,16 +40,22 @@ const MAY_FOLLOW = {
   Result: ['EncryptedTally', 'PartialDecryption'],
 };
 
-/** @param {string[]} listed */
-function weightsOf(listed) {
-  check(listed.length <= MAX_CREDENTIALS, `the list has more than ${MAX_CREDENTIALS} credentials`, 'TOO_LARGE');
+/** @param {string} json the list of credentials, which may be too long for `parseJson` */
+function weightsOf(json) {
+  check(json === '[]' || (json.startsWith('["') && json.endsWith('"]')), 'the credentials are no list of texts');
+  const listed = json === '[]' ? [] : json.slice('["'.length, -'"]'.length).split('","', MAX_CREDENTIALS + 1);
   /** @type {Map<string, number>} */
   const weights = new Map();
-  for (const line of listed) {
-    const [, credential, weight = '1'] = LISTED_CREDENTIAL.exec(line) ?? [];
-    check(credential && !weights.has(credential), 'a credential is malformed, or listed twice', 'CREDENTIAL_LIST');
+  let total = 0;
+  for (const item of listed) {
+    const [, credential, weight = '1'] = LISTED_CREDENTIAL.exec(item) ?? [];
+    check(credential, `credential ${weights.size + 1} is malformed`);
+    check(!weights.has(credential), `credential ${weights.size + 1} is listed twice`, 'CREDENTIAL_LIST');
     weights.set(credential, Number(weight));
+    total += Number(weight);
   }
+  const fits = weights.size <= MAX_CREDENTIALS && total <= MAX_TOTAL_WEIGHT;
+  check(fits, 'the credentials are too many, or weigh too much', 'TOO_LARGE');
   return weights;
 }
 
@@ -91,7 +99,7 @@ export class PollRecord {
     const entries = entriesOf(file);
     const { value: first } = await entries.next();
     check(first?.name === 'BELENIOS', 'the file does not begin with the header of Belenios', 'ARCHIVE');
-    const { version } = messages.readMessage(messages.HEADER, textOf(first.content));
+    const { version } = messages.HEADER(parseJson(first.content));
     check(version === VERSION, `version ${version} of the archive is not supported`, 'UNSUPPORTED');
     for await (const entry of entries) {
       const hash = await checkedHash(entry);
@@ -108,7 +116,7 @@ export class PollRecord {
   }
 
   get setup() {
-    check(this.#setup, 'the record has no event Setup', 'ORDER');
+    check(this.#setup, 'the record has no event', 'ARCHIVE');
     return this.#setup;
   }
 
@@ -136,7 +144,7 @@ export class PollRecord {
    * @param {string | undefined} hash
    */
   #takeMessage(form, hash) {
-    return messages.readMessage(form, textOf(this.#take(hash).content));
+    return messages.readMessage(form, this.#take(hash).content);
   }
 
   /**
@@ -144,11 +152,11 @@ export class PollRecord {
    * @param {Entry} entry
    */
   async #addEvent(hash, entry) {
-    const { parent, height, type, payload } = messages.readMessage(messages.EVENT, textOf(entry.content));
+    const { parent, height, type, payload } = messages.readMessage(messages.EVENT, entry.content);
     const last = this.lastEvent;
     check(parent === last.hash && height === last.height + 1, `event ${height} does not follow the last`, 'CHAIN');
-    check(Object.hasOwn(MAY_FOLLOW, type), `the type of event ${height} is not supported`, 'UNSUPPORTED');
-    check(MAY_FOLLOW[type].includes(last.type), `event ${height}, ${type}, is out of order`, 'ORDER');
+    const isInOrder = Object.hasOwn(MAY_FOLLOW, type) && MAY_FOLLOW[type].includes(last.type);
+    check(isInOrder, `event ${height} has a type that cannot stand there`, 'ORDER');
     check((type === 'EndBallots') === (payload === undefined), `event ${height} has no payload, or needs none`);
     if (type === 'Setup') {
       await this.#addSetup(payload);
@@ -168,12 +176,13 @@ export class PollRecord {
   /** @param {string | undefined} payload */
   async #addSetup(payload) {
     const hashes = this.#takeMessage(messages.SETUP, payload);
+    // Election and trustees count as they are stored: other programs add names to them.
     const electionBytes = this.#take(hashes.election).content;
     this.#setup = {
       electionBytes,
       election: await readElection(electionBytes),
-      trustees: this.#takeMessage(messages.TRUSTEES, hashes.trustees),
-      weights: weightsOf(this.#takeMessage(messages.CREDENTIALS, hashes.credentials)),
+      trustees: messages.TRUSTEES(parseJson(this.#take(hashes.trustees).content)),
+      weights: weightsOf(textOf(this.#take(hashes.credentials).content)),
     };
   }
 
@@ -185,7 +194,7 @@ export class PollRecord {
     this.#ballotHashes.add(place.name);
     const { credential } = parseObject(content);
     const weight = this.setup.weights.get(credential);
-    check(weight, `the credential of ballot ${number} is not listed`, 'UNLISTED_CREDENTIAL');
+    check(weight !== undefined, `the credential of ballot ${number} is not listed`, 'UNLISTED_CREDENTIAL');
     const replaced = this.counted.get(credential);
     if (replaced) {
       replaced.weight = 0;
@@ -205,7 +214,7 @@ export class PollRecord {
   /** @param {string | undefined} payload */
   #addDecryption(payload) {
     const { owner, payload: hash } = this.#takeMessage(messages.OWNED, payload);
-    const isPossible = owner >= 1 && owner <= MAX_DECRYPTIONS && !this.decryptions.has(owner);
+    const isPossible = owner >= 1 && owner <= MAX_TRUSTEES && !this.decryptions.has(owner);
     check(isPossible, `trustee ${owner} does not exist, or decrypts twice`, 'DECRYPTION');
     this.decryptions.set(owner, this.#takeMessage(messages.DECRYPTION, hash));
   }

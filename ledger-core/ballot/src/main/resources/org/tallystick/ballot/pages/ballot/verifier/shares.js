@@ -1,14 +1,16 @@
 // The long part of a verification: all credentials and ballots. It is cut into shares, so that workers can do them.
-import { LedgerError, check } from '../../../js/client/errors.js';
+import { LedgerError } from '../../../js/client/errors.js';
 import { checkBallot } from '../ballot.js';
 import { encodeCiphertexts } from '../claims.js';
 import { choiceCount, readElection } from '../election.js';
-import { Element, IDENTITY } from '../group.js';
+import { IDENTITY } from '../group.js';
 import { readAgain } from './archive.js';
+import { decodeKey } from './elements.js';
 
 /** @import { Choice } from '../ballot.js' */
 /** @import { Ciphertext } from '../claims.js' */
 /** @import { Election } from '../election.js' */
+/** @import { Element } from '../group.js' */
 /** @import { CastBallot, PollRecord } from './record.js' */
 
 /**
@@ -100,8 +102,7 @@ async function checkedChoices(election, file, ballot) {
 export async function checkShare({ file, electionBytes, credentials, ballots }, onChecked, signal) {
   for (let from = 0; from < credentials.length; from += CREDENTIALS_A_STEP) {
     const step = credentials.slice(from, from + CREDENTIALS_A_STEP);
-    const hasIdentity = step.some((credential) => Element.decode(credential).isIdentity);
-    check(!hasIdentity, 'the identity is listed as a credential', 'CREDENTIAL_LIST');
+    step.forEach((credential) => decodeKey(credential, 'CREDENTIAL_LIST'));
     onChecked({ credentials: step.length, ballots: 0 });
     await giveWay();
     signal?.throwIfAborted();

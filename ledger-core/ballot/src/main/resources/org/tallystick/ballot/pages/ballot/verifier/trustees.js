@@ -1,9 +1,11 @@
 // Checks how the key of an election was made. See "Verification keys" to "Trustees" in the specification.
 import { check } from '../../../js/client/errors.js';
 import { challengeOf } from '../claims.js';
-import { Element, GENERATOR, IDENTITY, parseScalar, sumOf } from '../group.js';
+import { GENERATOR, IDENTITY, parseScalar, sumOf } from '../group.js';
+import { decodeFor, decodeKey } from './elements.js';
 import { CERTIFICATE, COMMITMENTS, readMessage } from './messages.js';
 
+/** @import { Element } from '../group.js' */
 /** @import { PedersenTrustees, SingleTrustee, WrittenProof } from './messages.js' */
 /** @import { Setup } from './record.js' */
 
@@ -16,7 +18,7 @@ import { CERTIFICATE, COMMITMENTS, readMessage } from './messages.js';
  */
 
 const GROUP = 'Ed25519';
-const MAX_TRUSTEES = 64;
+export const MAX_TRUSTEES = 32;
 
 /**
  * Checks a proof that its maker knows the secret of a key.
@@ -31,16 +33,9 @@ async function checkKnowledge(key, context, proof, subject) {
   check((await challengeOf(context, [commitment])) === challenge, `the proof for ${subject} is wrong`, 'TRUSTEES');
 }
 
-/** @param {string} encoded */
-function decodeKey(encoded) {
-  const key = Element.decode(encoded);
-  check(!key.isIdentity, 'the key of a trustee is the identity', 'TRUSTEES');
-  return key;
-}
-
 /** @param {SingleTrustee} trustee */
 async function checkVerificationKey({ pok, public_key: encoded }) {
-  const key = decodeKey(encoded);
+  const key = decodeKey(encoded, 'TRUSTEES');
   await checkKnowledge(key, `pok|${GROUP}|${encoded}`, pok, 'a verification key');
   return key;
 }
@@ -55,8 +50,8 @@ async function checkDealer({ threshold, certs, coefexps, signatures, verificatio
   const { context, verification, encryption } = readMessage(CERTIFICATE, certs[place].message);
   const expected = { group: GROUP, size: certs.length, threshold, index: place + 1 };
   check(JSON.stringify(context) === JSON.stringify(expected), 'a certificate is for another place', 'TRUSTEES');
-  const signer = decodeKey(verification);
-  decodeKey(encryption);
+  const signer = decodeKey(verification, 'TRUSTEES');
+  decodeKey(encryption, 'TRUSTEES');
   const commitments = readMessage(COMMITMENTS, coefexps[place].message).coefexps;
   check(commitments.length === threshold, 'the degree of a polynomial does not fit the threshold', 'TRUSTEES');
 
@@ -69,7 +64,7 @@ async function checkDealer({ threshold, certs, coefexps, signatures, verificatio
   for (const { message, signature } of signed) {
     await checkKnowledge(signer, `sigmsg|${message}`, signature, `a signature of trustee ${place + 1}`);
   }
-  return commitments.map((commitment) => Element.decode(commitment));
+  return commitments.map((commitment) => decodeFor(commitment, 'TRUSTEES'));
 }
 
 /**
@@ -79,7 +74,8 @@ async function checkDealer({ threshold, certs, coefexps, signatures, verificatio
 async function checkGroup(group) {
   const { threshold, certs, coefexps, signatures, verification_keys: keys } = group;
   const isComplete = [coefexps, signatures, keys].every(({ length }) => length === certs.length);
-  check(isComplete && threshold >= 1 && threshold <= certs.length, 'the numbers of a group disagree', 'TRUSTEES');
+  check(threshold >= 1 && threshold <= certs.length, `the threshold is ${threshold} of ${certs.length}`, 'TRUSTEES');
+  check(isComplete, 'a trustee lacks a message');
   /** @type {Element[]} the commitments to the sum of all polynomials */
   let joint = Array(threshold).fill(IDENTITY);
   for (const place of certs.keys()) {
@@ -108,12 +104,11 @@ async function checkSingle(trustee) {
 /**
  * @param {Pick<Setup, 'election' | 'trustees'>} setup
  * @returns {Promise<KeyHolders[]>} in the order in which the trustees are numbered
- * @throws {LedgerError} TRUSTEES, ELECTION_KEY, MALFORMED, POINT, SCALAR, TOO_LARGE
+ * @throws {LedgerError} TRUSTEES, ELECTION_KEY, MALFORMED, SCALAR, TOO_LARGE
  */
 export async function checkTrustees({ election, trustees }) {
   const count = trustees.reduce((sum, [kind, value]) => sum + (kind === 'Single' ? 1 : value.certs.length), 0);
   check(count <= MAX_TRUSTEES, `the election has more than ${MAX_TRUSTEES} trustees`, 'TOO_LARGE');
-  check(count > 0, 'the election has no trustee', 'TRUSTEES');
   const holders = [];
   for (const [kind, value] of trustees) {
     holders.push(await (kind === 'Single' ? checkSingle(value) : checkGroup(value)));
