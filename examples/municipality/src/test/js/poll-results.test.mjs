@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { budgetOf, chartRows } from '../../main/resources/org/tallystick/examples/municipality/pages/results/chart-rows.js';
+import {
+  budgetOf,
+  chartRows,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/results/chart-rows.js';
 import { standingOf } from '../../main/resources/org/tallystick/examples/municipality/pages/results/standing.js';
 
 const PLANS = { question: 'Which?', answers: ['pool', 'trees', 'bench', 'swing'], min: 1, max: 2 };
@@ -19,7 +22,12 @@ test('each winner shows what is left of the budget, in the order in which the co
   const poll = { terms, head: { result: { questions: [{ winners: [] }, { winners: [2, 1, 3] }] } } };
   assert.equal(budgetOf(poll, 0), undefined);
   const shown = chartRows(PLANS, [4, 5, 5, 1], budgetOf(poll, 1)).map(({ option, left }) => [option, left]);
-  assert.deepEqual(shown, [['bench', 700], ['trees', 300], ['pool', undefined], ['swing', 200]]);
+  assert.deepEqual(shown, [
+    ['bench', 700],
+    ['trees', 300],
+    ['pool', undefined],
+    ['swing', 200],
+  ]);
 });
 
 test('a poll whose election is fixed is open only from its first moment', () => {
@@ -27,5 +35,8 @@ test('a poll whose election is fixed is open only from its first moment', () => 
   /** @type {(phase: string, later: number) => string} */
   const standing = (phase, later) => standingOf({ head: { phase }, terms: { opens } }, Date.parse(opens) + later);
   assert.deepEqual([standing('OPEN', -1), standing('OPEN', 0)], ['SOON', 'OPEN']);
-  assert.deepEqual([standing('KEYED', 1), standing('CLOSED', 1), standing('VOID', 1)], ['PREPARING', 'COUNTING', 'VOID']);
+  assert.deepEqual(
+    [standing('KEYED', 1), standing('CLOSED', 1), standing('VOID', 1)],
+    ['PREPARING', 'COUNTING', 'VOID'],
+  );
 });

@@ -16,7 +16,7 @@ export const FORGERIES = readFileSync(new URL('forgeries.txt', RESOURCES), 'utf8
 /** @returns {TextEntry[]} */
 function sampleEntries() {
   const entries = [];
-  for (let start = 0; start < SAMPLE.length; ) {
+  for (let start = 0; start < SAMPLE.length;) {
     const name = SAMPLE.toString('latin1', start, SAMPLE.indexOf(0, start));
     const size = parseInt(SAMPLE.toString('latin1', start + 124, start + 135), 8);
     entries.push({ name, text: SAMPLE.toString('utf8', start + BLOCK, start + BLOCK + size) });

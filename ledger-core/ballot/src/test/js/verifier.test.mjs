@@ -47,14 +47,18 @@ function verdictOn(file, options) {
   );
 }
 
-test('each published record gets its result, or is rejected for its own fault', { skip: !existsSync(PUBLISHED) }, async () => {
-  const expected = JSON.parse(readFileSync(`${PUBLISHED}/expected.json`, 'utf8'));
-  for (const [name, { valid, result }] of Object.entries(expected)) {
-    const file = blobOf(readFileSync(`${PUBLISHED}/${name}`));
-    const found = valid ? (await verifyRecord(file)).result : await verdictOn(file);
-    assert.deepEqual(found, valid ? result : Reflect.get(FAULT_OF_VECTOR, name), name);
-  }
-});
+test(
+  'each published record gets its result, or is rejected for its own fault',
+  { skip: !existsSync(PUBLISHED) },
+  async () => {
+    const expected = JSON.parse(readFileSync(`${PUBLISHED}/expected.json`, 'utf8'));
+    for (const [name, { valid, result }] of Object.entries(expected)) {
+      const file = blobOf(readFileSync(`${PUBLISHED}/${name}`));
+      const found = valid ? (await verifyRecord(file)).result : await verdictOn(file);
+      assert.deepEqual(found, valid ? result : Reflect.get(FAULT_OF_VECTOR, name), name);
+    }
+  },
+);
 
 test('each forgery gets the verdict that Java gives it', async () => {
   const disagreements = [];
@@ -73,12 +77,15 @@ test('weights and second votes count rightly, also in more shares than there are
   const { result, credentials, ballots, counted, weight, trustees } = record;
   assert.deepEqual(result, [[0, 5, 3]]);
   assert.deepEqual({ credentials, ballots, counted, weight }, { credentials: 4, ballots: 3, counted: 2, weight: 8 });
-  assert.deepEqual(trustees, [{ threshold: 1, size: 1 }, { threshold: 2, size: 3 }]);
+  assert.deepEqual(trustees, [
+    { threshold: 1, size: 1 },
+    { threshold: 2, size: 3 },
+  ]);
   assert.deepEqual(progress.at(-2), { step: 'BALLOTS', done: 3, total: 3 });
 });
 
 test('a fault in any share rejects the record, and names the ballot', async () => {
-  const { file } = forge('SIGNATURE | 0-10 | 9 | "response":"\\d+" | "response":"1"');
+  const { file } = forge('SIGNATURE | 0-10 | 9 | "\\d+"}}}$ | "1"}}}');
   await assert.rejects(verifyRecord(file, { shares: 3 }), { reason: 'SIGNATURE', message: /^ballot 3: / });
 });
 
@@ -91,7 +98,12 @@ test('no byte of a header, of a content or of its padding can change', async () 
 });
 
 test('a file that is empty, cut or continued is no archive, and a huge entry is not read', async () => {
-  const files = [blobOf(), blobOf(SAMPLE.subarray(0, -1)), blobOf(SAMPLE.subarray(1024)), blobOf(SAMPLE, new Uint8Array(1024))];
+  const files = [
+    blobOf(),
+    blobOf(SAMPLE.subarray(0, -1)),
+    blobOf(SAMPLE.subarray(1024)),
+    blobOf(SAMPLE, new Uint8Array(1024)),
+  ];
   for (const file of files) {
     assert.equal(await verdictOn(file), 'ARCHIVE');
   }

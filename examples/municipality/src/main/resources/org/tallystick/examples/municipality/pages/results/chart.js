@@ -16,7 +16,10 @@ function costLine({ cost, left }) {
     return null;
   }
   const wins = left !== undefined;
-  return el('small', wins ? [badge('good', t('chart.wins')), ' ', t('chart.left', { cost, left })] : t('chart.cost', { cost }));
+  return el(
+    'small',
+    wins ? [badge('good', t('chart.wins')), ' ', t('chart.left', { cost, left })] : t('chart.cost', { cost }),
+  );
 }
 
 /**
@@ -51,7 +54,9 @@ function budgetWords({ amount, costs, winners }) {
  * @returns {HTMLElement}
  */
 export function questionChart(question, counts, ballots, budget) {
-  const headings = [t('chart.option'), t('chart.votes'), t('chart.share')].map((text) => el('th', { scope: 'col' }, text));
+  const headings = [t('chart.option'), t('chart.votes'), t('chart.share')].map((text) =>
+    el('th', { scope: 'col' }, text),
+  );
   const rows = chartRows(question, counts, budget).map((row) => tableRow(row, ballots));
   return card(
     question.question,

@@ -24,7 +24,8 @@ export default {
   'poll.OPEN': 'You can vote until {deadline:moment}. There is no interim result: the votes stay encrypted.',
   'poll.COUNTING': 'Voting has ended. The result appears as soon as enough organisations have opened the total.',
   'poll.COUNTED': 'Voting was from {opens:day} to {closes:day}. This result is final.',
-  'poll.VOID': 'This poll has no result: {least:number} votes were needed. The votes are not opened, so they stay secret.',
+  'poll.VOID':
+    'This poll has no result: {least:number} votes were needed. The votes are not opened, so they stay secret.',
   'poll.WITHDRAWN': 'This poll was withdrawn before anybody could vote.',
   'poll.FAILED': 'This poll has no result. It did not open in time, or too few organisations opened the total.',
   'poll.vote': 'Vote with the code in your letter',
@@ -41,7 +42,8 @@ export default {
   'chart.several': 'A voter could make up to {max} choices, so the shares can add up to more than 100%.',
   'chart.winners': '{count} plans win. They cost {spent:money} of the budget of {amount:money}.',
   'chart.winners.one': '{count} plan wins. It costs {spent:money} of the budget of {amount:money}.',
-  'chart.rule': 'Most votes first; with equal votes, the cheaper plan. A plan without votes, or that no longer fits, is skipped.',
+  'chart.rule':
+    'Most votes first; with equal votes, the cheaper plan. A plan without votes, or that no longer fits, is skipped.',
   'chart.wins': 'Wins',
   'chart.cost': 'Costs {cost:money}',
   'chart.left': 'Costs {cost:money}; {left:money} is left',
@@ -52,13 +54,15 @@ export default {
   'origin.recovery': 'The proof leads over a recovery of the ledger after block {height}, which you have accepted.',
 
   'yourself.title': 'Check this yourself',
-  'yourself.lead': 'Your browser fetches all encrypted ballots, checks each, and adds them up. It cannot read any of them.',
+  'yourself.lead':
+    'Your browser fetches all encrypted ballots, checks each, and adds them up. It cannot read any of them.',
   'yourself.button': 'Check in this browser',
   'others.title': 'Download the files, and use another program',
   'others.files': 'You need not trust this page. The record has all ballots; the proof ties it to the ledger.',
   'others.record': 'Download the record',
   'others.proof': 'Download the proof',
-  'others.belenios': 'Two programs by other people read this format, Belenios. Run them in a folder with only the record:',
+  'others.belenios':
+    'Two programs by other people read this format, Belenios. Run them in a folder with only the record:',
   'others.limits': 'Use both: version 3.0 of the first does not add up the ballots, and the second is slow.',
   'others.ours': 'Our own program checks the proof too, and is much faster for a large poll:',
   'others.chain': 'Ask one of the other organisations for the genesis file. The id of its ledger must be:',
@@ -79,7 +83,8 @@ export default {
   'valid.result': 'The result is the sum of the ballots. Each code counts once.',
   'valid.noResult': 'It has no result.',
   'valid.ledger': 'It is the record that {names} signed for, as of {time:moment}.',
-  'valid.noLedger': 'Anybody can make such a file. Only the proof shows that it is the record of a real poll on this ledger.',
+  'valid.noLedger':
+    'Anybody can make such a file. Only the proof shows that it is the record of a real poll on this ledger.',
   'valid.onlyPeople': 'No program can check that the codes went to the right people, one each.',
 
   'verdict.wrong': 'This is not right.',

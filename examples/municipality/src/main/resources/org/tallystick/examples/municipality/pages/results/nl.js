@@ -24,9 +24,11 @@ export default {
   'poll.OPEN': 'U kunt stemmen tot {deadline:moment}. Er is geen tussenstand: de stemmen blijven versleuteld.',
   'poll.COUNTING': 'Het stemmen is voorbij. De uitslag verschijnt zodra genoeg organisaties het totaal hebben geopend.',
   'poll.COUNTED': 'Stemmen kon van {opens:day} tot {closes:day}. Deze uitslag is definitief.',
-  'poll.VOID': 'Deze peiling heeft geen uitslag: er waren {least:number} stemmen nodig. De stemmen blijven dicht en geheim.',
+  'poll.VOID':
+    'Deze peiling heeft geen uitslag: er waren {least:number} stemmen nodig. De stemmen blijven dicht en geheim.',
   'poll.WITHDRAWN': 'Deze peiling is ingetrokken voordat iemand kon stemmen.',
-  'poll.FAILED': 'Deze peiling heeft geen uitslag. Ze ging niet op tijd open, of te weinig organisaties openden het totaal.',
+  'poll.FAILED':
+    'Deze peiling heeft geen uitslag. Ze ging niet op tijd open, of te weinig organisaties openden het totaal.',
   'poll.vote': 'Stem met de code uit uw brief',
   'poll.ballots': 'Gestemd',
   'poll.letters': 'Uitgenodigd',
@@ -41,27 +43,34 @@ export default {
   'chart.several': 'Een kiezer mocht tot {max} keuzes maken. Samen kunnen de delen dus meer dan 100% zijn.',
   'chart.winners': '{count} plannen winnen. Ze kosten {spent:money} van het budget van {amount:money}.',
   'chart.winners.one': '{count} plan wint. Het kost {spent:money} van het budget van {amount:money}.',
-  'chart.rule': 'Meeste stemmen eerst; bij gelijke stand het goedkoopste. Een plan zonder stemmen, of dat niet past, valt af.',
+  'chart.rule':
+    'Meeste stemmen eerst; bij gelijke stand het goedkoopste. Een plan zonder stemmen, of dat niet past, valt af.',
   'chart.wins': 'Wint',
   'chart.cost': 'Kost {cost:money}',
   'chart.left': 'Kost {cost:money}; {left:money} over',
 
   'origin.title': 'Waar deze cijfers vandaan komen',
-  'origin.trustees': 'De sleutel van de stemmen is verdeeld over {names}. Alleen {threshold} van hen samen kunnen hem gebruiken.',
-  'origin.proved': 'Uw browser heeft gecontroleerd dat {names} voor deze cijfers tekenden, naar de stand van {time:moment}.',
+  'origin.trustees':
+    'De sleutel van de stemmen is verdeeld over {names}. Alleen {threshold} van hen samen kunnen hem gebruiken.',
+  'origin.proved':
+    'Uw browser heeft gecontroleerd dat {names} voor deze cijfers tekenden, naar de stand van {time:moment}.',
   'origin.recovery': 'Het bewijs loopt via een herstel van het grootboek na blok {height}, dat u hebt aanvaard.',
 
   'yourself.title': 'Controleer het zelf',
-  'yourself.lead': 'Uw browser haalt alle versleutelde stemmen op, controleert ze en telt ze op. Hij kan er geen van lezen.',
+  'yourself.lead':
+    'Uw browser haalt alle versleutelde stemmen op, controleert ze en telt ze op. Hij kan er geen van lezen.',
   'yourself.button': 'Controleer in deze browser',
   'others.title': 'Download de bestanden en gebruik een ander programma',
-  'others.files': 'U hoeft deze pagina niet te vertrouwen. Het verslag bevat alle stemmen; het bewijs koppelt het aan het grootboek.',
+  'others.files':
+    'U hoeft deze pagina niet te vertrouwen. Het verslag bevat alle stemmen; het bewijs koppelt het aan het grootboek.',
   'others.record': 'Download het verslag',
   'others.proof': 'Download het bewijs',
-  'others.belenios': 'Twee programma’s van anderen lezen dit formaat, Belenios. Start ze in een map met alleen het verslag:',
+  'others.belenios':
+    'Twee programma’s van anderen lezen dit formaat, Belenios. Start ze in een map met alleen het verslag:',
   'others.limits': 'Gebruik ze allebei: versie 3.0 van het eerste telt de stemmen niet na, en het tweede is traag.',
   'others.ours': 'Ons eigen programma controleert ook het bewijs, en is veel sneller bij een grote peiling:',
-  'others.chain': 'Vraag het genesisbestand aan een van de andere organisaties. Het kenmerk van het grootboek moet zijn:',
+  'others.chain':
+    'Vraag het genesisbestand aan een van de andere organisaties. Het kenmerk van het grootboek moet zijn:',
   'others.page': 'Of controleer de bestanden op een pagina die u kunt bewaren',
 
   'progress.READING': 'Het verslag lezen…',
@@ -73,18 +82,22 @@ export default {
   'valid.right': 'De uitslag klopt.',
   'valid.inItself': 'De uitslag volgt uit de stemmen in dit bestand.',
   'valid.soFar': 'Het verslag klopt tot zover.',
-  'valid.ballots': 'Alle {count:number} stemmen zijn geldig, en gemaakt met codes uit de lijst van {credentials:number}.',
+  'valid.ballots':
+    'Alle {count:number} stemmen zijn geldig, en gemaakt met codes uit de lijst van {credentials:number}.',
   'valid.ballots.one': 'De {count} stem is geldig, en gemaakt met een code uit de lijst van {credentials:number}.',
   'valid.replaced': 'Vervangen door een latere stem met dezelfde code, en niet geteld: {count:number}.',
   'valid.result': 'De uitslag is de som van de stemmen. Elke code telt één keer.',
   'valid.noResult': 'Er staat geen uitslag in.',
   'valid.ledger': 'Het is het verslag waarvoor {names} tekenden, naar de stand van {time:moment}.',
-  'valid.noLedger': 'Iedereen kan zo’n bestand maken. Alleen het bewijs toont dat het van een echte peiling in dit grootboek is.',
+  'valid.noLedger':
+    'Iedereen kan zo’n bestand maken. Alleen het bewijs toont dat het van een echte peiling in dit grootboek is.',
   'valid.onlyPeople': 'Geen programma kan controleren of de codes bij de juiste mensen kwamen, ieder één.',
 
   'verdict.wrong': 'Dit klopt niet.',
-  'verdict.report': 'Haal de bestanden nog eens op. Blijft dit zo? Bewaar ze en meld het aan de organisaties met de sleutel.',
-  'verdict.undecided': 'Deze pagina kan een verslag van deze soort of grootte niet controleren. Het kan goed of fout zijn.',
+  'verdict.report':
+    'Haal de bestanden nog eens op. Blijft dit zo? Bewaar ze en meld het aan de organisaties met de sleutel.',
+  'verdict.undecided':
+    'Deze pagina kan een verslag van deze soort of grootte niet controleren. Het kan goed of fout zijn.',
   'verdict.stopped': 'Gestopt. De controle is niet afgemaakt.',
   'verdict.unreadable': 'Het bestand kon niet worden gelezen. Kies het opnieuw.',
   'fault.file': 'Het bestand is beschadigd of gewijzigd, of het is geen verslag van een peiling.',
@@ -95,7 +108,8 @@ export default {
   'fault.tally': 'Het totaal is niet de som van de stemmen.',
   'fault.result': 'De uitslag volgt niet uit de stemmen.',
   'fault.proof': 'Het bewijs is beschadigd, of het is niet van een peiling in dit grootboek.',
-  'fault.otherRecord': 'Dit is niet het verslag waar het bewijs over gaat. Het is van een andere peiling of tijd, of gewijzigd.',
+  'fault.otherRecord':
+    'Dit is niet het verslag waar het bewijs over gaat. Het is van een andere peiling of tijd, of gewijzigd.',
   'fault.otherFigures': 'De cijfers in het grootboek zijn niet die van het eigen verslag.',
   'reason.NoPollProof': 'Dit bestand is te groot voor een bewijs. Hebt u de twee bestanden verwisseld?',
 

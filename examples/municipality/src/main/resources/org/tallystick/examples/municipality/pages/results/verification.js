@@ -49,7 +49,13 @@ export function verification({ usesWorkers, signal }) {
   let running = new AbortController();
   const stop = () => running.abort();
   signal?.addEventListener('abort', stop);
-  const element = el('div', { hidden: true }, bar.element, words, el('button', { type: 'button', onclick: stop }, t('progress.stop')));
+  const element = el(
+    'div',
+    { hidden: true },
+    bar.element,
+    words,
+    el('button', { type: 'button', onclick: stop }, t('progress.stop')),
+  );
 
   /** @param {Progress} progress */
   function onProgress({ step, done, total }) {
@@ -94,7 +100,10 @@ function validWords({ record, ledger }) {
   return note(
     result && ledger ? 'good' : 'warn',
     el('strong', t(result ? complete : 'valid.soFar')),
-    el('ul', checked.map((line) => line && el('li', line))),
+    el(
+      'ul',
+      checked.map((line) => line && el('li', line)),
+    ),
     !ledger && el('p', t('valid.noLedger')),
     ledger?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
     el('p', t('valid.onlyPeople')),
@@ -121,7 +130,13 @@ function faultWords(error) {
   if (!kind) {
     throw error;
   }
-  return note('bad', el('strong', t('verdict.wrong')), el('p', t(`fault.${kind}`)), el('p', t('verdict.report')), detail);
+  return note(
+    'bad',
+    el('strong', t('verdict.wrong')),
+    el('p', t(`fault.${kind}`)),
+    el('p', t('verdict.report')),
+    detail,
+  );
 }
 
 /**

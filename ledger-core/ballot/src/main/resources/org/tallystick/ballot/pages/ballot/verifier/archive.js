@@ -41,7 +41,10 @@ function windowOn(file) {
 /** @param {Uint8Array} header */
 function readHeader(header) {
   const [, name, octalSize, checksum] = HEADER.exec(String.fromCharCode(...header)) ?? [];
-  const sum = header.slice().fill(SPACE, ...CHECKSUM_FIELD).reduce((total, byte) => total + byte, 0);
+  const sum = header
+    .slice()
+    .fill(SPACE, ...CHECKSUM_FIELD)
+    .reduce((total, byte) => total + byte, 0);
   check(parseInt(checksum, OCTAL) === sum, 'the file is not an archive of Belenios', 'ARCHIVE');
   const size = parseInt(octalSize, OCTAL);
   check(size <= MAX_ENTRY_BYTES, `an entry has more than ${MAX_ENTRY_BYTES} bytes`, 'TOO_LARGE');

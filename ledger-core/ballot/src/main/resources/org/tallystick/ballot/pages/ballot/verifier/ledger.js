@@ -35,7 +35,9 @@ const CONTRACT = 'poll';
  * @returns {number[][] | undefined}
  */
 export function countsIn({ questions }, { result }) {
-  return result?.questions.map(({ blank, votes }, place) => (questions[place]?.blank || blank ? [blank, ...votes] : votes));
+  return result?.questions.map(({ blank, votes }, place) =>
+    questions[place]?.blank || blank ? [blank, ...votes] : votes,
+  );
 }
 
 /**

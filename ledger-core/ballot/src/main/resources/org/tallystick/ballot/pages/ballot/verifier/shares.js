@@ -91,7 +91,9 @@ async function checkedChoices(election, file, ballot) {
   try {
     return (await checkBallot(election, await readAgain(file, ballot))).choices.flat();
   } catch (error) {
-    throw error instanceof LedgerError ? new LedgerError(error.reason, `ballot ${ballot.number}: ${error.message}`) : error;
+    throw error instanceof LedgerError
+      ? new LedgerError(error.reason, `ballot ${ballot.number}: ${error.message}`)
+      : error;
   }
 }
 

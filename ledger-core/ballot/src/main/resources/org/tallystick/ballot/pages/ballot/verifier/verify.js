@@ -73,7 +73,10 @@ async function checkAllShares(file, record, { onProgress = () => {}, signal, che
   try {
     let sums = emptySums(record.setup.election);
     for (const share of running) {
-      const ofShare = (await share).map(({ alpha, beta }) => ({ alpha: Element.decode(alpha), beta: Element.decode(beta) }));
+      const ofShare = (await share).map(({ alpha, beta }) => ({
+        alpha: Element.decode(alpha),
+        beta: Element.decode(beta),
+      }));
       sums = addChoices(sums, ofShare);
     }
     return sums;
