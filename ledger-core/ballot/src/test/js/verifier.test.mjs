@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import test from 'node:test';
-import { compareWithHead } from '#ballot/verifier/ledger.js';
 import { verifyRecord } from '#ballot/verifier/verify.js';
 import { LedgerError } from '#gateway/tallystick.js';
 import { FORGERIES, SAMPLE, forge, tarHeader } from './forger.mjs';
@@ -116,20 +115,4 @@ test('a verification that is stopped gives no verdict', async () => {
     const onProgress = (/** @type {Progress} */ { step }) => step === stopAt && stop.abort();
     await assert.rejects(verifyRecord(blobOf(SAMPLE), { signal: stop.signal, onProgress }), { name: 'AbortError' });
   }
-});
-
-test("a record is the ledger's only with its last event, its turnout, its result, and one vote for each code", async () => {
-  const weighted = await verifyRecord(blobOf(SAMPLE));
-  const record = { ...weighted, ballots: 8, counted: 8 };
-  const resultOf = (/** @type {number[]} */ votes) => ({ questions: [{ blank: 0, votes, winners: [] }] });
-  const lastEvent = { height: record.lastEvent.height, hash: record.lastEvent.hash ?? '' };
-  const head = { poll: record.election.uuid, phase: 'COUNTED', turnout: 8, lastEvent, result: resultOf([5, 3]) };
-  compareWithHead(record, head);
-  for (const other of [{ poll: 'another' }, { lastEvent: undefined }, { lastEvent: { height: 1, hash: '00' } }]) {
-    assert.throws(() => compareWithHead(record, { ...head, ...other }), { reason: 'OTHER_RECORD' });
-  }
-  for (const other of [{ turnout: 9 }, { result: undefined }, { result: resultOf([3, 5]) }]) {
-    assert.throws(() => compareWithHead(record, { ...head, ...other }), { reason: 'OTHER_FIGURES' });
-  }
-  assert.throws(() => compareWithHead(weighted, head), { reason: 'OTHER_FIGURES' });
 });

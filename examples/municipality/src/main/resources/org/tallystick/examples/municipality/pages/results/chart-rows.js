@@ -1,5 +1,6 @@
 // The rows of the chart of one question.
 /** @import { Question } from '../ballot/election.js' */
+import { optionsOf } from '../ballot/verifier/ledger.js';
 
 /**
  * @typedef {object} Budget
@@ -43,8 +44,6 @@ export function chartRows({ answers, blank }, counts, budget) {
  */
 export function budgetOf({ terms, head }, place) {
   const { budget } = terms.questions[place];
-  /** @type {{question: number, cost: string}[]} */
-  const options = terms.options;
-  const costs = options.filter(({ question }) => question === place).map(({ cost }) => Number(cost));
+  const costs = optionsOf(terms, place).map(({ cost }) => Number(cost));
   return budget && { amount: Number(budget), costs, winners: head.result.questions[place].winners };
 }

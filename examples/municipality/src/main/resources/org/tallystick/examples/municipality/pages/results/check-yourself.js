@@ -1,10 +1,12 @@
 // Lets the reader check a poll: with one button, or with its files and another program.
 /** @import { Child } from '../../parts.js' */
 /** @import { ProvenPoll } from '../ballot/relays.js' */
-import { compareWithHead } from '../ballot/verifier/ledger.js';
-import { button, card, disclosure, download, el, link, output, refuse, row, settings } from '../kit/kit.js';
+import { compareWithLedger } from '../ballot/verifier/ledger.js';
+import { button, card, disclosure, el, link, output, refuse, row, settings } from '../kit/kit.js';
 import { t } from './texts.js';
 import { verdictOf, verification } from './verification.js';
+
+const GROWING_PHASES = ['OPEN', 'CLOSED'];
 
 /**
  * The record as far as the proved head goes, although an open poll may have more ballots by now.
@@ -37,14 +39,14 @@ function commands(...lines) {
  */
 function otherPrograms(poll, relay) {
   const id = poll.head.poll;
-  const saveProof = () => download(`${id}.proof`, poll.proof.file);
+  const record = el('a.go', { href: recordAddress(poll, relay), download: `${id}.bel` }, t('others.record'));
+  const proof = el('a.go', { href: `${relay}/polls/${id}/record.proof`, download: `${id}.proof` }, t('others.proof'));
+  const isGrowing = GROWING_PHASES.includes(poll.head.phase);
   return disclosure(
     t('others.title'),
     el('p', t('others.files')),
-    row(
-      el('a.go', { href: recordAddress(poll, relay), download: `${id}.bel` }, t('others.record')),
-      el('button', { onclick: saveProof }, t('others.proof')),
-    ),
+    row(record, proof),
+    isGrowing && el('p.soft', t('others.growing')),
     el('p', t('others.belenios')),
     commands('belenios-tool election verify', 'sirona election verify'),
     el('p.soft', t('others.limits')),
@@ -62,13 +64,12 @@ function otherPrograms(poll, relay) {
  * @returns {Child}
  */
 export function checkYourself(poll, relay, signal) {
-  const { head, proof } = poll;
   const { element, verify } = verification({ usesWorkers: true, signal });
   const run = () =>
     verdictOf(async () => {
       const record = await verify((stop) => fetchRecord(recordAddress(poll, relay), stop));
-      compareWithHead(record, head);
-      return { record, ledger: { head, proof } };
+      compareWithLedger(record, poll);
+      return { record, poll };
     });
   const result = output();
   return card(

@@ -59,6 +59,7 @@ export default {
   'yourself.button': 'Check in this browser',
   'others.title': 'Download the files, and use another program',
   'others.files': 'You need not trust this page. The record has all ballots; the proof ties it to the ledger.',
+  'others.growing': 'This record still grows. The two files fit each other only if nothing was added between them.',
   'others.record': 'Download the record',
   'others.proof': 'Download the proof',
   'others.belenios':

@@ -3,7 +3,6 @@
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Standing } from './standing.js' */
-import { countsIn } from '../ballot/verifier/ledger.js';
 import { card, disclosure, el, formatList, formatNumber, keyFigures, note, problem, refuse } from '../kit/kit.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { formatShare, questionChart } from './chart.js';
@@ -12,8 +11,6 @@ import { checkYourself } from './check-yourself.js';
 import { findRelays } from './relays.js';
 import { standingOf } from './standing.js';
 import { t } from './texts.js';
-
-const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
 /**
  * @param {ProvenPoll} poll
@@ -38,10 +35,13 @@ function turnoutFigures({ head: { turnout }, terms: { credentials } }) {
 /** @param {ProvenPoll} poll */
 function charts(poll) {
   const { head, election } = poll;
-  const counts = election && countsIn(election, head);
-  return counts?.map((ofQuestion, place) =>
-    questionChart(/** @type {any} */ (election).questions[place], ofQuestion, head.turnout, budgetOf(poll, place)),
-  );
+  if (!head.result || !election) {
+    return null;
+  }
+  return election.questions.map((question, place) => {
+    const { blank, votes } = head.result.questions[place];
+    return questionChart(question, question.blank ? [blank, ...votes] : votes, head.turnout, budgetOf(poll, place));
+  });
 }
 
 /** @param {ProvenPoll} poll */
@@ -62,7 +62,7 @@ function origin({ terms, proof }) {
  */
 async function drawProven(id, signal) {
   const relays = await findRelays();
-  const [poll, now] = await Promise.all([POLL_ID.test(id) && relays.provePoll(id), relays.time()]);
+  const [poll, now] = await Promise.all([relays.provePoll(id), relays.time()]);
   if (!poll) {
     refuse('NoPollHere');
   }

@@ -1,7 +1,6 @@
 // Runs a verification with a progress bar, and puts its verdict into words.
 /** @import { Child } from '../../parts.js' */
-/** @import { Proof } from '../../tallystick.js' */
-/** @import { Head } from '../ballot/verifier/ledger.js' */
+/** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Progress, VerifiedRecord } from '../ballot/verifier/verify.js' */
 import { LedgerError } from '../../tallystick.js';
 import { verifyRecord } from '../ballot/verifier/verify.js';
@@ -9,7 +8,7 @@ import { checkInWorker } from '../ballot/verifier/workers.js';
 import { el, fill, formatList, note, problem, progressBar } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** @typedef {{record: VerifiedRecord, ledger?: {head: Head, proof: Proof}}} Findings */
+/** @typedef {{record: VerifiedRecord, poll?: ProvenPoll}} Findings the poll is there if the record agrees with it */
 
 const MAX_WORKERS = 8;
 
@@ -88,24 +87,24 @@ export function verification({ usesWorkers, signal }) {
  * Nothing is green unless the record has a result and is that of the ledger.
  * @param {Findings} findings
  */
-function validWords({ record, ledger }) {
+function validWords({ record, poll }) {
   const { ballots, counted, credentials, result } = record;
   const checked = [
     t('valid.ballots', { count: ballots, credentials }),
     counted < ballots && t('valid.replaced', { count: ballots - counted }),
     t(result ? 'valid.result' : 'valid.noResult'),
-    ledger && t('valid.ledger', { names: formatList(ledger.proof.signers), time: ledger.proof.time }),
+    poll && t('valid.ledger', { names: formatList(poll.proof.signers), time: poll.proof.time }),
   ];
-  const complete = ledger ? 'valid.right' : 'valid.inItself';
+  const complete = poll ? 'valid.right' : 'valid.inItself';
   return note(
-    result && ledger ? 'good' : 'warn',
+    result && poll ? 'good' : 'warn',
     el('strong', t(result ? complete : 'valid.soFar')),
     el(
       'ul',
       checked.map((line) => line && el('li', line)),
     ),
-    !ledger && el('p', t('valid.noLedger')),
-    ledger?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
+    !poll && el('p', t('valid.noLedger')),
+    poll?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
     el('p', t('valid.onlyPeople')),
   );
 }

@@ -2,10 +2,11 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { TrustedLedger } from '../ballot/verifier/ledger.js' */
 /** @import { Findings } from './verification.js' */
-import { compareWithHead, readLedgerProof } from '../ballot/verifier/ledger.js';
+import { compareWithLedger, readLedgerProof } from '../ballot/verifier/ledger.js';
 import { dropField } from '../common/drop-field.js';
 import { card, disclosure, el, ensure, facts, form, formatList, formatNumber } from '../kit/kit.js';
 import { questionChart } from './chart.js';
+import { budgetOf } from './chart-rows.js';
 import { t } from './texts.js';
 import { verdictOf, verification } from './verification.js';
 
@@ -15,16 +16,16 @@ const MAX_PROOF_BYTES = 16 << 20;
  * What the file says. Its maker chose the texts, so they stand apart from the verdict.
  * @param {Findings} findings
  */
-function contents({ record: { election, trustees, result, weight, counted, lastEvent } }) {
+function contents({ record: { election, trustees, result, weight, counted, lastEvent }, poll }) {
   const groups = trustees.map(({ threshold, size }) => t('contents.group', { threshold, size }));
   const particulars = facts(
     [t('contents.name'), election.name],
     [t('contents.id'), el('code', election.uuid)],
     [t('contents.trustees'), formatList(groups)],
     [t('contents.weight'), weight === counted ? null : formatNumber(weight)],
-    [t('contents.lastEvent'), el('code.whole', lastEvent.hash)],
+    [t('contents.lastEvent'), el('code.whole', lastEvent)],
   );
-  const charts = result?.map((counts, place) => questionChart(election.questions[place], counts, weight));
+  const charts = result?.map((counts, place) => questionChart(election.questions[place], counts, weight, poll && budgetOf(poll, place)));
   return [card(t('contents.title'), particulars), charts];
 }
 
@@ -53,11 +54,11 @@ export function drawVerifier({ ledger, ...options }) {
       return { record: await verify(() => file) };
     }
     ensure(proofFile.size <= MAX_PROOF_BYTES, 'NoPollProof');
-    const { proof, headOf } = await readLedgerProof(new Uint8Array(await proofFile.arrayBuffer()), ledger);
+    const rowsOf = await readLedgerProof(new Uint8Array(await proofFile.arrayBuffer()), ledger);
     const record = await verify(() => file);
-    const head = headOf(record.election.uuid);
-    compareWithHead(record, head);
-    return { record, ledger: { head, proof } };
+    const poll = await rowsOf(record.election.uuid);
+    compareWithLedger(record, poll);
+    return { record, poll };
   }
 
   const fields = [recordField.element, ledger && proofField.element, element];

@@ -18,6 +18,7 @@ import { MAX_TRUSTEES } from './trustees.js';
  * @property {Election} election
  * @property {Uint8Array} electionBytes
  * @property {ReturnType<typeof messages.TRUSTEES>} trustees
+ * @property {string} credentialList the hash of the list
  * @property {Map<string, number>} weights of each listed credential
  */
 
@@ -85,8 +86,8 @@ export class PollRecord {
   /** @type {number[][] | undefined} */
   result;
 
-  /** @type {{height: number, type: string, hash: string | undefined}} */
-  lastEvent = { height: -1, type: '', hash: undefined };
+  /** Before the first event its type and hash are empty. */
+  lastEvent = { height: -1, type: '', hash: '' };
 
   /**
    * @param {Blob} file
@@ -152,7 +153,7 @@ export class PollRecord {
    * @param {Entry} entry
    */
   async #addEvent(hash, entry) {
-    const { parent, height, type, payload } = messages.readMessage(messages.EVENT, entry.content);
+    const { parent = '', height, type, payload } = messages.readMessage(messages.EVENT, entry.content);
     const last = this.lastEvent;
     check(parent === last.hash && height === last.height + 1, `event ${height} does not follow the last`, 'CHAIN');
     const isInOrder = Object.hasOwn(MAY_FOLLOW, type) && MAY_FOLLOW[type].includes(last.type);
@@ -182,6 +183,7 @@ export class PollRecord {
       electionBytes,
       election: await readElection(electionBytes),
       trustees: messages.TRUSTEES(parseJson(this.#take(hashes.trustees).content)),
+      credentialList: hashes.credentials,
       weights: weightsOf(textOf(this.#take(hashes.credentials).content)),
     };
   }

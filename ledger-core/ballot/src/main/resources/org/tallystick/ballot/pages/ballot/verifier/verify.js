@@ -15,12 +15,14 @@ import { checkTrustees } from './trustees.js';
  * @typedef {object} VerifiedRecord
  * @property {Election} election
  * @property {number} credentials how many are listed
+ * @property {string} credentialList the hash of their list
+ * @property {boolean} isWeighted whether any of them has another weight than 1
  * @property {number} ballots all, also those that a later one of the same credential has replaced
  * @property {number} counted the ballots that count
  * @property {number} weight of those together; their number, unless credentials have weights
  * @property {{threshold: number, size: number}[]} trustees the groups that must all decrypt
  * @property {number[][] | undefined} result the count for each choice of each question; absent if the record ends earlier
- * @property {{height: number, type: string, hash: string | undefined}} lastEvent its hash fixes the whole record
+ * @property {string} lastEvent the hash that fixes the whole record
  */
 
 /**
@@ -108,11 +110,13 @@ export async function verifyRecord(file, options = {}) {
   return {
     election: setup.election,
     credentials: setup.weights.size,
+    credentialList: setup.credentialList,
+    isWeighted: [...setup.weights.values()].some((ofCredential) => ofCredential !== 1),
     ballots: ballots.length,
     counted: counted.size,
     weight,
     trustees: holders.map(({ threshold, verificationKeys }) => ({ threshold, size: verificationKeys.length })),
     result,
-    lastEvent,
+    lastEvent: lastEvent.hash,
   };
 }
