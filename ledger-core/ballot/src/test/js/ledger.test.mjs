@@ -15,7 +15,10 @@ function counted() {
       name: 'Park',
       description: '',
       questions: [{ text: 'Which?', min: 1, max: 1, blank: true, budget: '100' }],
-      options: [{ question: 0, text: 'pool', cost: '90' }, { question: 0, text: 'trees', cost: '20' }],
+      options: [
+        { question: 0, text: 'pool', cost: '90' },
+        { question: 0, text: 'trees', cost: '20' },
+      ],
       minTurnout: 6,
       trustees: ['a', 'b', 'c'],
       threshold: 2,

@@ -63,7 +63,8 @@ export default {
   'others.title': 'Download de bestanden en gebruik een ander programma',
   'others.files':
     'U hoeft deze pagina niet te vertrouwen. Het verslag bevat alle stemmen; het bewijs koppelt het aan het grootboek.',
-  'others.growing': 'Dit verslag groeit nog. De twee bestanden passen alleen bij elkaar als er intussen niets bij kwam.',
+  'others.growing':
+    'Dit verslag groeit nog. De twee bestanden passen alleen bij elkaar als er intussen niets bij kwam.',
   'others.record': 'Download het verslag',
   'others.proof': 'Download het bewijs',
   'others.belenios':

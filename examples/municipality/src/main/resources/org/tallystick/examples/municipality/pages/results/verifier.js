@@ -25,7 +25,9 @@ function contents({ record: { election, trustees, result, weight, counted, lastE
     [t('contents.weight'), weight === counted ? null : formatNumber(weight)],
     [t('contents.lastEvent'), el('code.whole', lastEvent)],
   );
-  const charts = result?.map((counts, place) => questionChart(election.questions[place], counts, weight, poll && budgetOf(poll, place)));
+  const charts = result?.map((counts, place) =>
+    questionChart(election.questions[place], counts, weight, poll && budgetOf(poll, place)),
+  );
   return [card(t('contents.title'), particulars), charts];
 }
 

@@ -47,7 +47,9 @@ export function optionsOf({ options }, place) {
  * @returns {number[]} the places of the winners, best first
  */
 export function winnersOf(votes, costs, budget) {
-  const ranking = [...votes.keys()].sort((first, second) => votes[second] - votes[first] || Number(costs[first] - costs[second]));
+  const ranking = [...votes.keys()].sort(
+    (first, second) => votes[second] - votes[first] || Number(costs[first] - costs[second]),
+  );
   const winners = [];
   let left = budget;
   for (const place of ranking) {
