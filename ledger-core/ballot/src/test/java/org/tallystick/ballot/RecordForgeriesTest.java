@@ -51,7 +51,9 @@ class RecordForgeriesTest {
             }
             String[] fields = Arrays.copyOf(line.split(" \\|( |$)", -1), 5);
             PollVerifier.Verdict verdict = PollVerifier.verify(forge(sample, fields), 1);
-            String found = verdict instanceof PollVerifier.Rejected rejected ? rejected.fault().name() : "VALID";
+            String found = verdict instanceof PollVerifier.Rejected rejected
+                    ? rejected.fault().name()
+                    : "VALID";
             if (!found.equals(fields[0])) {
                 disagreements.add(found + ", not " + line);
             }
@@ -94,7 +96,8 @@ class RecordForgeriesTest {
     private static int[] placesIn(String ranges) {
         return Arrays.stream(ranges.split(" ", -1))
                 .map(range -> range.split("-", -1))
-                .flatMapToInt(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
+                .flatMapToInt(ends ->
+                        IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
                 .toArray();
     }
 

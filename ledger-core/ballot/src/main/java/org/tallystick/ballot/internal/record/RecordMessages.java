@@ -81,6 +81,7 @@ public final class RecordMessages {
                     Election.choices(questions) <= MAX_CHOICES,
                     PollFault.TOO_LARGE,
                     "the election has more than " + MAX_CHOICES + " choices");
+            member(root, "description").text(); // no check uses it, but the specification demands it
             String uuid = member(root, "uuid").text();
             require(
                     UUID.matcher(uuid).matches(),
