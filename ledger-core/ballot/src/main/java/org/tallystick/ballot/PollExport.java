@@ -92,13 +92,10 @@ public final class PollExport {
     }
 
     /**
-     * The archive; other verifiers expect the file name {@code POLL.bel}. The stream reads the node's state as it goes, keeps one
-     * event in memory, and need not be closed. It fails rather than end early.
+     * The archive; other verifiers expect the file name {@code POLL.bel}. The stream reads the node's state as it goes, keeps little
+     * in memory, and need not be closed. It fails rather than end early.
      */
     public InputStream open() {
-        LedgerRecord record = new LedgerRecord(ledger, poll);
-        return new RecordStream(
-                poll.election().orElseThrow().fixed(),
-                () -> record.events() < maxEvents ? record.next(head()) : List.of());
+        return new RecordStream(ledger, poll, maxEvents);
     }
 }

@@ -17,6 +17,8 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.RevertedException;
+import org.tallystick.contract.Reason;
 import org.tallystick.ballot.internal.relay.BallotIntake;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.AllPolls;
@@ -36,6 +38,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 public final class Relay implements LedgerService {
     private static final int MAX_OTHERS = 15;
+    private static final int MAX_UNDER_WAY = 256;
     private static final int MAX_IDS = 1_000;
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
     private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)*/?");
@@ -115,8 +118,18 @@ public final class Relay implements LedgerService {
                 ledger.state()::queryHere,
                 ledger::now,
                 threads.serial("proofs"),
-                cast -> sender.call(cast).thenApply(CallResult::resultOrThrow));
+MAX_UNDER_WAY,
+                cast -> sender.call(cast).thenApply(Relay::revertIn));
         started = Optional.of(new Started(ledger, threads, intake));
+    }
+
+    private static Optional<Reason> revertIn(CallResult<?> result) {
+        try {
+            result.resultOrThrow();
+            return Optional.empty();
+        } catch (RevertedException reverted) {
+            return Optional.of(reverted.reason().orElseThrow(() -> reverted));
+        }
     }
 
     private Started running() {

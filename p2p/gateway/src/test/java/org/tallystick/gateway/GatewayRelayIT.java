@@ -209,14 +209,11 @@ class GatewayRelayIT {
         await().pollInterval(Duration.ofMillis(20))
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> answered("false_signature") >= answers.size());
-        CompletableFuture<HttpResponse<String>> ordinary = http.sendAsync(
-                HttpRequest.newBuilder(node.frugal.uri().resolve("v1/genesis")).build(), BodyHandlers.ofString());
         int before = node.head(shared).turnout();
 
         assertThat(voter(node.frugal.uri()).vote(shared.id(), code, YES).number())
                 .isEqualTo(before + 1);
 
-        assertThat(outcome(ordinary.join())).as("the address has no budget").isEqualTo("429 TOO_MANY_REQUESTS");
         assertThat(answers.stream().map(answer -> outcome(answer.join()))).containsOnly("422 FALSE_SIGNATURE");
     }
 

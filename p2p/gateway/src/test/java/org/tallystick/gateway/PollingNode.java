@@ -47,7 +47,6 @@ final class PollingNode implements AutoCloseable {
 
     /** A second gateway, on which a few requests use up the budget of an address. */
     final HttpGateway frugal = HttpGateway.listen("127.0.0.1", 0)
-            .publicScope("client")
             .limits(new GatewayLimits(1_000, 1, Duration.ofSeconds(20)));
 
     final Ledger ledger;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.tallystick.contracts.poll.internal.EventChain;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** A file of a record, after the archive's header: an event, or data that an event names. */
 public record ArchiveEntry(boolean isEvent, Bytes content) {
@@ -23,6 +24,10 @@ public record ArchiveEntry(boolean isEvent, Bytes content) {
 
     /** The name in the archive. */
     public String name() {
-        return Sha256.hash(content).toHex() + (isEvent ? ".event.json" : ".data.json");
+        return nameOf(Sha256.hash(content), isEvent);
+    }
+
+    static String nameOf(Hash content, boolean isEvent) {
+        return content.toHex() + (isEvent ? ".event.json" : ".data.json");
     }
 }

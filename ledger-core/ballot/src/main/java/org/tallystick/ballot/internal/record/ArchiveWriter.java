@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** Streams a Belenios archive. It has no end blocks, so there is nothing to finish. The caller closes the stream. */
 public final class ArchiveWriter {
@@ -23,6 +24,15 @@ public final class ArchiveWriter {
     /** Appends a file. */
     public void write(ArchiveEntry entry) throws IOException {
         write(entry.name(), entry.content());
+    }
+
+    /** Begins a file of data whose content the caller writes to the stream itself, before {@link #endData}. */
+    void beginData(Hash hash, long size) throws IOException {
+        out.write(new TarHeader(ArchiveEntry.nameOf(hash, false), size, seconds).toBlock());
+    }
+
+    void endData(long size) throws IOException {
+        out.write(new byte[new TarHeader("", size, seconds).padding()]);
     }
 
     private void write(String name, Bytes content) throws IOException {

@@ -57,6 +57,16 @@ public final class LedgerRecord {
                 poll.terms().asked());
     }
 
+    /** The first two files. The list of credentials follows them, and then the first event. */
+    public List<ArchiveEntry> electionAndTrustees(Head head) {
+        return List.of(new ArchiveEntry(false, electionJson), trustees(head));
+    }
+
+    /** The credentials of the batch with a number, from 1. */
+    List<Bytes> batch(int number) {
+        return present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number).credentials();
+    }
+
     /** The number of events that have been read. The first is the setup, and the ballots follow it. */
     public long events() {
         return chain.length();
@@ -76,7 +86,7 @@ public final class LedgerRecord {
         List<ArchiveEntry> entries = new ArrayList<>();
         EventChain.Step step;
         if (chain.length() == 0) {
-            step = setup(head, entries);
+            step = EventChain.setup(election.hash(), Sha256.hash(trustees(head).content()), terms.credentials().hash());
         } else if (chain.length() <= head.turnout()) {
             step = ballot((int) chain.length(), entries);
         } else {
@@ -90,20 +100,12 @@ public final class LedgerRecord {
         return entries;
     }
 
-    private EventChain.Step setup(Head head, List<ArchiveEntry> entries) {
+    private ArchiveEntry trustees(Head head) {
         KeyCeremony ceremony = new KeyCeremony(group, terms.trustees().size(), terms.threshold());
-        ArchiveEntry trustees = ArchiveEntry.data(ceremony.json(
+        return ArchiveEntry.data(ceremony.json(
                 ofAllTrustees(head, Step.CERTIFICATE),
                 ofAllTrustees(head, Step.POLYNOMIAL),
                 ofAllTrustees(head, Step.VERIFICATION_KEY)));
-        List<Bytes> credentials = new ArrayList<>();
-        for (int number = 1; credentials.size() < head.listed(); number++) {
-            credentials.addAll(present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number)
-                    .credentials());
-        }
-        ArchiveEntry list = ArchiveEntry.data(RecordJson.points(credentials));
-        entries.addAll(List.of(new ArchiveEntry(false, electionJson), trustees, list));
-        return EventChain.setup(election.hash(), Sha256.hash(trustees.content()), Sha256.hash(list.content()));
     }
 
     private EventChain.Step ballot(int number, List<ArchiveEntry> entries) {

@@ -1,26 +1,51 @@
 package org.tallystick.ballot.internal.record;
 
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.Head;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Supplier;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
-/** An archive that is written while it is read, so that only one event is in memory. For one thread at a time. */
+/**
+ * The archive of a poll, written while it is read. It holds one event or one batch of credentials at a time, so many slow readers
+ * of a large poll take little memory. For one thread at a time.
+ */
 public final class RecordStream extends InputStream {
-    private final Supplier<List<ArchiveEntry>> events;
-    private final Instant began;
-    private ArchiveWriter writer; // made with the first read, since it writes the header at once
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-    private InputStream unread = InputStream.nullInputStream();
+    /** A credential in the list's JSON: its digits, two quotes, and the comma or bracket before it. */
+    private static final int BYTES_PER_CREDENTIAL = 64 + 3;
 
-    /** @param events gives the files of one event after another, and then none */
-    public RecordStream(Instant began, Supplier<List<ArchiveEntry>> events) {
-        this.began = began;
-        this.events = events;
+    private final LedgerRecord record;
+    private final Head head;
+    private final CredentialList list;
+    private final long maxEvents;
+    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+    private final ArchiveWriter writer;
+    private InputStream unread = InputStream.nullInputStream();
+    private int writtenCredentials;
+
+    /**
+     * @param poll whose election is fixed; the archive ends with the last event of its head
+     * @param maxEvents ends it earlier; at least 1
+     */
+    public RecordStream(PollQueries ledger, Overview poll, long maxEvents) {
+        this.record = new LedgerRecord(ledger, poll);
+        this.head = poll.head();
+        this.list = poll.terms().credentials();
+        this.maxEvents = maxEvents;
+        try {
+            this.writer = new ArchiveWriter(written, poll.election().orElseThrow().fixed());
+        } catch (IOException e) {
+            throw new UncheckedIOException("memory cannot be written", e);
+        }
     }
 
     @Override
@@ -37,12 +62,11 @@ public final class RecordStream extends InputStream {
         if (unread.available() > 0) {
             return unread;
         }
-        if (writer == null) {
-            writer = new ArchiveWriter(written, began);
-        }
         try {
-            for (ArchiveEntry entry : events.get()) {
-                writer.write(entry);
+            if (writtenCredentials < list.size()) {
+                writeBatch();
+            } else if (record.events() < maxEvents) {
+                write(record.next(head));
             }
         } catch (LedgerException e) {
             throw new IOException("the record cannot be read: " + e.getMessage(), e);
@@ -50,5 +74,30 @@ public final class RecordStream extends InputStream {
         unread = new ByteArrayInputStream(written.toByteArray());
         written.reset();
         return unread;
+    }
+
+    /** The terms have the hash and the size of the list, so its file can begin before it is read. */
+    private void writeBatch() throws IOException {
+        List<Bytes> batch = record.batch(writtenCredentials / Poll.BATCH_SIZE + 1);
+        long fileSize = (long) BYTES_PER_CREDENTIAL * list.size() + 1;
+        if (writtenCredentials == 0) {
+            write(record.electionAndTrustees(head));
+            writer.beginData(list.hash(), fileSize);
+        }
+        for (Bytes credential : batch) {
+            String item = (writtenCredentials == 0 ? "[" : ",") + RecordJson.point(credential);
+            written.write(item.getBytes(StandardCharsets.US_ASCII));
+            writtenCredentials++;
+        }
+        if (writtenCredentials == list.size()) {
+            written.write(']');
+            writer.endData(fileSize);
+        }
+    }
+
+    private void write(List<ArchiveEntry> entries) throws IOException {
+        for (ArchiveEntry entry : entries) {
+            writer.write(entry);
+        }
     }
 }

@@ -51,9 +51,6 @@ public final class BallotIntake {
     /** The signed ballots of one credential whose proofs may fail. The page never makes one. */
     static final int MAX_FALSE_BALLOTS = 3;
 
-    /** The ballots that wait for their proofs or for the ledger. */
-    static final int MAX_UNDER_WAY = 256;
-
     /** How long nothing is submitted after the ledger has refused a valid ballot, since each try costs work and quota. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -63,7 +60,8 @@ public final class BallotIntake {
     private final PollQueries ledger;
     private final InstantSource clock;
     private final Executor proofThread;
-    private final Function<Cast, CompletableFuture<?>> submit;
+    private final int maxUnderWay;
+    private final Function<Cast, CompletableFuture<Optional<Reason>>> submit;
 
     // Guarded by this. The first two forget what was used least recently.
     private final Map<String, Rules> rulesByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
@@ -84,15 +82,20 @@ public final class BallotIntake {
         }
     }
 
-    /** @param submit completes when the call has succeeded, and otherwise fails as {@code CallResult.resultOrThrow} does */
+    /**
+     * @param maxUnderWay the most ballots that wait for their proofs or for the ledger
+     * @param submit completes when the call is final, with the reason if it has reverted; fails if that is not known
+     */
     public BallotIntake(
             PollQueries ledger,
             InstantSource clock,
             Executor proofThread,
-            Function<Cast, CompletableFuture<?>> submit) {
+            int maxUnderWay,
+            Function<Cast, CompletableFuture<Optional<Reason>>> submit) {
         this.ledger = ledger;
         this.clock = clock;
         this.proofThread = proofThread;
+        this.maxUnderWay = maxUnderWay;
         this.submit = submit;
     }
 
@@ -170,7 +173,7 @@ public final class BallotIntake {
         }
         CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, box, waiting), proofThread)
                 .thenCompose(verdict -> verdict)
-                .exceptionally(this::verdictAfter)
+                .exceptionally(this::verdictAfterFailure)
                 .whenComplete((verdict, fault) -> finish(voter, waiting, fault == null ? verdict : Verdict.BUSY));
         return waiting.verdict();
     }
@@ -178,7 +181,7 @@ public final class BallotIntake {
     private synchronized Optional<Verdict> refusalOf(VoterId voter, Instant now) {
         if (falseBallots.getOrDefault(voter, 0) >= MAX_FALSE_BALLOTS) {
             return Optional.of(Verdict.TOO_MANY_TRIES);
-        } else if (closed || underWay.containsKey(voter) || underWay.size() >= MAX_UNDER_WAY) {
+        } else if (closed || underWay.containsKey(voter) || underWay.size() >= maxUnderWay) {
             return Optional.of(Verdict.BUSY);
         }
         return setback.filter(last -> last.isWithin(PAUSE, now)).map(Setback::verdict);
@@ -190,23 +193,29 @@ public final class BallotIntake {
         } else if (box.check(cast.ballot()).fault().isPresent()) {
             return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
         }
-        return submit.apply(cast).thenApply(number -> Verdict.RECORDED);
+        return submit.apply(cast).thenApply(revert -> revert.map(this::verdictAfter).orElse(Verdict.RECORDED));
     }
 
-    /** The ledger can have moved on since the checks. Any other failure is not the voter's, and would hit the next ballot too. */
-    private Verdict verdictAfter(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        Reason reason =
-                cause instanceof RevertedException reverted ? reverted.reason().orElse(null) : null;
-        if (reason instanceof AlreadyUsed) {
+    /** The ledger can have moved on since the checks. */
+    private Verdict verdictAfter(Reason revert) {
+        if (revert instanceof AlreadyUsed) {
             return Verdict.ALREADY_USED;
-        } else if (reason instanceof TooLate || reason instanceof WrongPhase) {
+        } else if (revert instanceof TooLate || revert instanceof WrongPhase) {
             return Verdict.CLOSED;
-        } else if (reason instanceof TooEarly) {
+        } else if (revert instanceof TooEarly) {
             return Verdict.NOT_OPEN_YET;
         }
-        Verdict verdict = reason instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY;
-        Setback latest = new Setback(clock.instant(), verdict, SafeText.line(String.valueOf(cause.getMessage())));
+        return pause(revert instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY, revert.toString());
+    }
+
+    private Verdict verdictAfterFailure(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return pause(Verdict.BUSY, String.valueOf(cause.getMessage()));
+    }
+
+    /** For a failure that is not the voter's, and so would hit the next ballot too. */
+    private Verdict pause(Verdict verdict, String cause) {
+        Setback latest = new Setback(clock.instant(), verdict, SafeText.line(cause));
         synchronized (this) {
             setback = Optional.of(latest);
         }

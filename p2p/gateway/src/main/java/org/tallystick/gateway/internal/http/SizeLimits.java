@@ -7,6 +7,8 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.DepositRoute;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.gateway.internal.routes.RelayRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
 
 /** The largest head and body that a request may have. Thread-safe. */
@@ -29,7 +31,7 @@ final class SizeLimits {
     }
 
     /**
-     * Room for the largest transaction in hexadecimal; more for a deposit, for a jar, and for a call of the application.
+     * Room for the largest transaction in hexadecimal; more for a deposit, for a jar, and for a call of the application; less for a ballot.
      *
      * @param head empty until it has arrived
      */
@@ -38,6 +40,8 @@ final class SizeLimits {
             return DepositRoute.MAX_BODY_BYTES;
         } else if (isJar(head)) {
             return PackageRoute.MAX_BODY_BYTES;
+        } else if (head.isPresent() && head.get().uri().startsWith(RelayRoutes.PREFIX + "/")) {
+            return Poll.MAX_BALLOT;
         } else if (hasApplication && head.isPresent() && head.get().uri().startsWith(ApplicationRoute.PREFIX)) {
             return MAX_BODY_BYTES;
         }

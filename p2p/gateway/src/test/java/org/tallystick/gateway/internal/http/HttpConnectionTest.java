@@ -6,6 +6,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.NetUtil;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.SequenceInputStream;
+import org.tallystick.gateway.internal.reply.Download;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +43,7 @@ class HttpConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MOMENT = Duration.ofMillis(1);
+    private static final int LARGE = 20_000;
     private static final int MAX_TRANSACTION_BYTES = 10_000;
 
     private final ManualRuntime runtime = new ManualRuntime();
@@ -72,6 +78,10 @@ class HttpConnectionTest {
                 open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
                 open(Route.post("/size")).answerJson(Object.class, request -> request.takeBody().length),
                 open(Route.post("/v1/deposits/size")).answerJson(Object.class, request -> request.takeBody().length),
+                ofRelay(Route.post("/relay/size")).answerJson(Object.class, request -> request.takeBytes().size()),
+                ofRelay(Route.get("/relay/large")).answerJson(Object.class, request -> "x".repeat(LARGE)),
+                ofRelay(Route.get("/relay/file")).answerLater(json, request -> download(InputStream.nullInputStream())),
+                ofRelay(Route.get("/relay/broken")).answerLater(json, request -> download(new PipedInputStream())),
                 open(Route.get("/hang")).answerLater(json, request -> new CompletableFuture<>()),
                 open(Route.get("/pending")).answerLater(json, request -> {
                     request.progress().setTransaction(Hash.ZERO);
@@ -81,6 +91,22 @@ class HttpConnectionTest {
 
     private static Route.RouteBuilder open(Route.RouteBuilder route) {
         return route.id("test").access(RouteAccess.CLIENT).on(RouteWorker.INLINE);
+    }
+
+    private static Route.RouteBuilder ofRelay(Route.RouteBuilder route) {
+        return route.id("test").access(RouteAccess.OPEN).on(RouteWorker.BALLOTS);
+    }
+
+    /** A file of more than one piece, and then whatever its end gives. */
+    private static CompletableFuture<Download> download(InputStream end) {
+        InputStream beginning = new ByteArrayInputStream("#".repeat(LARGE).getBytes(StandardCharsets.UTF_8));
+        return CompletableFuture.completedFuture(
+                new Download("a.bel", MediaTypes.BINARY, new SequenceInputStream(beginning, end)));
+    }
+
+    /** Sends bytes, and returns what the gateway writes until all of a long answer's steps have run. */
+    private String sendAndDrain(String text) {
+        return send(text) + Stream.generate(this::received).limit(10).collect(Collectors.joining());
     }
 
     @AfterEach
@@ -225,5 +251,44 @@ class HttpConnectionTest {
         assertThat(after(SECOND)).startsWith("HTTP/1.1 200");
         assertThat(send(head("GET /hang"))).isEmpty();
         assertThat(after(SECOND)).startsWith("HTTP/1.1 429").contains("retry-after: 1");
+    }
+
+    @Test
+    void anOpenRouteServesAClientWithoutBudgetAndDelaysOnlyLargeAnswers() {
+        budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
+
+        for (int request = 0; request < 2; request++) {
+            assertThat(sendAndDrain(head("POST /relay/size", "Content-Length: 3", "Authorization: Bearer x") + "123"))
+                    .startsWith("HTTP/1.1 200")
+                    .endsWith("\r\n\r\n3");
+        }
+        assertThat(sendAndDrain(head("GET /relay/large"))).isEmpty();
+        assertThat(after(SECOND)).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aRelayTakesNoBodyAboveTheLargestBallot() {
+        assertThat(send(head("POST /relay/size", "Content-Length: 40000"))).startsWith("HTTP/1.1 413");
+    }
+
+    @Test
+    void aDownloadEndsWithTheLastChunkAndFreesItsPlace() {
+        String answer = sendAndDrain(head("GET /relay/file"));
+
+        assertThat(answer).contains("filename=\"a.bel\"").endsWith("\r\n0\r\n\r\n");
+        assertThat(answer.chars().filter(character -> character == '#')).hasSize(LARGE);
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(placesInUse("streams")).isZero();
+    }
+
+    @Test
+    void aDownloadThatFailsDoesNotLookComplete() {
+        assertThat(sendAndDrain(head("GET /relay/broken"))).contains("#").doesNotEndWith("\r\n0\r\n\r\n");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void theHeadOfADownloadReadsNothing() {
+        assertThat(sendAndDrain(head("HEAD /relay/broken"))).startsWith("HTTP/1.1 200").doesNotContain("#");
     }
 }

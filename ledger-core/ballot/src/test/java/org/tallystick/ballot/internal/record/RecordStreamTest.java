@@ -1,0 +1,109 @@
+package org.tallystick.ballot.internal.record;
+
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.BallotOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.ballot.PollVerifier;
+import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.poll.Poll;
+
+/** The archive that {@link LedgerRecord} and {@link RecordStream} make of one poll, judged by the verifier. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RecordStreamTest {
+    private final List<Overview> stages = new ArrayList<>();
+    private PollQueries ledger;
+    private Overview counted;
+    private String id;
+
+    @BeforeAll
+    void holdAPollWithTwoBatches() throws ContractRevert {
+        PollDraft draft = new PollDraft();
+        draft.voters = Poll.BATCH_SIZE + 1;
+        PollBench poll = new PollBench(draft).reach(Phase.OPEN);
+        id = poll.id;
+        ledger = new BenchQueries(poll.bench);
+        noteStage();
+        poll.vote(0, 1);
+        noteStage();
+        poll.vote(1);
+        poll.close();
+        noteStage();
+        poll.send(new Decrypt(id, 2, poll.decryption(2, 1))); // a forged factor, which must stay out
+        poll.count(List.of(1, 3, 4));
+        counted = noteStage();
+    }
+
+    private Overview noteStage() {
+        stages.add(ledger.ask(new OverviewOf(id)));
+        return stages.get(stages.size() - 1);
+    }
+
+    @Test
+    void eachHeadGivesItsOwnRecordAlsoWhenTheStateHasMovedOn(@TempDir Path directory) throws IOException {
+        for (Overview stage : stages) {
+            Path file = Files.write(directory.resolve("poll.bel"), archive(ledger, stage, Long.MAX_VALUE));
+
+            assertThat(PollVerifier.verify(file, 1))
+                    .isInstanceOfSatisfying(PollVerifier.Valid.class, valid -> assertThat(valid.differenceFrom(stage))
+                            .isEmpty());
+        }
+    }
+
+    @Test
+    void aRecordThatIsCutIsTheRecordOfThatTurnout() throws IOException {
+        assertThat(archive(ledger, counted, 1)).isEqualTo(archive(ledger, stages.get(0), Long.MAX_VALUE));
+        assertThat(archive(ledger, counted, 2)).isEqualTo(archive(ledger, stages.get(1), Long.MAX_VALUE));
+    }
+
+    @Test
+    void itReadsNoRowBeforeItsBytesAreWanted() throws IOException {
+        RecordStream stream = new RecordStream(answering(new BatchOf(id, 2), Optional.empty()), counted, 1);
+
+        assertThat(stream.read()).isEqualTo('B');
+        assertThatThrownBy(stream::readAllBytes).hasMessageContaining("has no batch 2");
+    }
+
+    @Test
+    void anAbsentOrAnotherRowFailsTheExport() {
+        BallotOf second = new BallotOf(id, 2);
+        assertThatThrownBy(() -> archive(answering(second, Optional.empty()), counted, Long.MAX_VALUE))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("has no ballot 2");
+        PollQueries doubled = answering(second, ledger.ask(new BallotOf(id, 1)));
+        assertThatThrownBy(() -> archive(doubled, counted, Long.MAX_VALUE))
+                .hasMessageContaining("do not lead to its last event");
+    }
+
+    private <T> PollQueries answering(Query<T> changed, T answer) {
+        return new PollQueries() {
+            @Override
+            @SuppressWarnings("unchecked") // equal queries have answers of one type
+            public <R> R ask(Query<R> query) {
+                return query.equals(changed) ? (R) answer : ledger.ask(query);
+            }
+        };
+    }
+
+    private static byte[] archive(PollQueries ledger, Overview poll, long maxEvents) throws IOException {
+        return new RecordStream(ledger, poll, maxEvents).readAllBytes();
+    }
+}

@@ -1,0 +1,209 @@
+package org.tallystick.ballot.internal.relay;
+
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Withdraw;
+import org.tallystick.contracts.poll.PollRecords.TooLate;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+
+/** A new intake for each test, before one open poll on a bench. Only voter 0 ever reaches the bench. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BallotIntakeTest {
+    private static final int ROOM = 2;
+
+    private final Queue<Runnable> proofChecks = new ArrayDeque<>();
+    private final List<Cast> submitted = new ArrayList<>();
+    private PollBench poll;
+    private BallotIntake intake;
+    private Instant now;
+    private Function<Cast, CompletableFuture<Optional<Reason>>> ledgerAnswer;
+
+    @BeforeAll
+    void openAPoll() throws ContractRevert {
+        poll = new PollBench().reach(Phase.OPEN);
+    }
+
+    @BeforeEach
+    void makeIntake() {
+        proofChecks.clear();
+        submitted.clear();
+        now = poll.bench.now();
+        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.empty());
+        intake = new BallotIntake(new BenchQueries(poll.bench), () -> now, proofChecks::add, ROOM, cast -> {
+            submitted.add(cast);
+            return ledgerAnswer.apply(cast);
+        });
+    }
+
+    @Test
+    void aValidBallotIsSubmittedOnceHoweverOftenItIsSent() throws ContractRevert {
+        Bytes ballot = poll.ballot(1, 0);
+        CompletableFuture<Verdict> first = intake.cast(poll.id, ballot);
+        CompletableFuture<Verdict> again = intake.cast(poll.id, ballot);
+        assertThat(intake.cast(poll.id, poll.ballot(1, 1))).isCompletedWithValue(Verdict.BUSY);
+
+        runProofChecks();
+
+        assertThat(List.of(first.join(), again.join())).containsOnly(Verdict.RECORDED);
+        assertThat(submitted).containsExactly(new Cast(poll.id, ballot));
+    }
+
+    @Test
+    void aRecordedBallotIsToldFromAnotherOfItsCodeAlsoAfterTheEnd() throws ContractRevert {
+        Bytes ballot = poll.ballot(0, 0);
+        poll.cast(ballot);
+        now = poll.deadline();
+
+        assertRefusedCheaply(ballot, Verdict.RECORDED);
+        assertRefusedCheaply(poll.ballot(0, 0), Verdict.ALREADY_USED);
+    }
+
+    @Test
+    void whatAStrangerCanSendCostsNoProofAndIsNotHeldAgainstTheVoter() throws ContractRevert {
+        Bytes ballot = poll.ballot(1, 0);
+        byte[] otherPoint = ballot.toArray();
+        otherPoint[40] ^= 1;
+        byte[] hugeScalar = ballot.toArray();
+        Arrays.fill(hugeScalar, ballot.size() - 32, ballot.size(), (byte) 0xff);
+
+        for (int round = 0; round <= BallotIntake.MAX_FALSE_BALLOTS; round++) {
+            assertRefusedCheaply(Bytes.wrap(otherPoint), Verdict.FALSE_SIGNATURE);
+            assertRefusedCheaply(Bytes.wrap(hugeScalar), Verdict.MALFORMED);
+        }
+        assertRefusedCheaply(Bytes.EMPTY, Verdict.MALFORMED);
+        assertRefusedCheaply(ballot.slice(0, ballot.size() - 32), Verdict.MALFORMED);
+        assertRefusedCheaply(poll.ballot(99, 0), Verdict.NOT_LISTED);
+
+        assertThat(judged(ballot)).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void aCodeHasFewTriesAtFalseProofsAndNoneReachesTheLedger() throws ContractRevert {
+        Bytes twoChoices = poll.maker().encrypt(PollDraft.code(1), List.of(List.of(0, 1, 1)));
+        for (int tries = 0; tries < BallotIntake.MAX_FALSE_BALLOTS; tries++) {
+            assertThat(judged(twoChoices)).isEqualTo(Verdict.FALSE_PROOF);
+        }
+
+        assertRefusedCheaply(twoChoices, Verdict.TOO_MANY_TRIES);
+        assertThat(submitted).isEmpty();
+        assertThat(judged(poll.ballot(2, 0))).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void ballotsCountFromTheOpeningAndBeforeTheDeadline() throws ContractRevert {
+        Bytes ballot = poll.ballot(1, 0);
+        now = poll.terms.opens().minusMillis(1);
+        assertRefusedCheaply(ballot, Verdict.NOT_OPEN_YET);
+        now = poll.deadline();
+        assertRefusedCheaply(ballot, Verdict.CLOSED);
+        now = now.minusMillis(1);
+        assertThat(judged(ballot)).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void aPollWithoutAnElectionTakesNoBallot() throws ContractRevert {
+        PollDraft draft = new PollDraft();
+        draft.id = "Another2345678";
+        PollBench other = new PollBench(poll.bench, draft).reach(Phase.PROPOSED);
+        assertThat(intake.cast(other.id, Bytes.EMPTY)).isCompletedWithValue(Verdict.NOT_OPEN_YET);
+        poll.bench.order(PollBench.ORGANISER, new Withdraw(other.id));
+        assertThat(intake.cast(other.id, Bytes.EMPTY)).isCompletedWithValue(Verdict.CLOSED);
+    }
+
+    @Test
+    void aRaceThatOneVoterLosesDelaysNoOther() throws ContractRevert {
+        Bytes ballot = poll.ballot(1, 0);
+        assertThat(judgedAfter(new AlreadyUsed(), ballot)).isEqualTo(Verdict.ALREADY_USED);
+        assertThat(judgedAfter(new TooEarly(now), ballot)).isEqualTo(Verdict.NOT_OPEN_YET);
+        assertThat(judgedAfter(new TooLate(now), ballot)).isEqualTo(Verdict.CLOSED);
+        assertThat(judgedAfter(new WrongPhase(Phase.VOID), ballot)).isEqualTo(Verdict.CLOSED);
+        assertThat(intake.warning()).isEmpty();
+    }
+
+    @Test
+    void duringAStopOneBallotIsTriedAfterEachPause() throws ContractRevert {
+        assertThat(judgedAfter(new AccessContract.Stopped("fault", now), poll.ballot(1, 0)))
+                .isEqualTo(Verdict.STOPPED);
+        assertRefusedCheaply(poll.ballot(2, 0), Verdict.STOPPED);
+
+        now = now.plus(BallotIntake.PAUSE);
+        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.empty());
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void anAccountThatCannotSubmitIsNamedInHealthForAMinute() throws ContractRevert {
+        ledgerAnswer = cast -> CompletableFuture.failedFuture(new LedgerException("QUOTA_EXCEEDED"));
+
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.BUSY);
+
+        assertThat(intake.warning().orElseThrow()).contains("QUOTA_EXCEEDED");
+        now = now.plus(Duration.ofMinutes(1));
+        assertThat(intake.warning()).isEmpty();
+    }
+
+    @Test
+    void theQueueIsBoundedAndClosingAnswersAllInIt() throws ContractRevert {
+        List<CompletableFuture<Verdict>> waiting =
+                List.of(intake.cast(poll.id, poll.ballot(1, 0)), intake.cast(poll.id, poll.ballot(2, 0)));
+        assertThat(intake.cast(poll.id, poll.ballot(3, 0))).isCompletedWithValue(Verdict.BUSY);
+        assertThat(waiting).noneMatch(CompletableFuture::isDone);
+
+        intake.close();
+        runProofChecks();
+
+        assertThat(waiting).allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.BUSY));
+        assertRefusedCheaply(poll.ballot(3, 0), Verdict.BUSY);
+        assertThat(submitted).isEmpty();
+    }
+
+    private void assertRefusedCheaply(Bytes ballot, Verdict expected) {
+        assertThat(intake.cast(poll.id, ballot)).isCompletedWithValue(expected);
+        assertThat(proofChecks).isEmpty();
+    }
+
+    private Verdict judgedAfter(Reason revert, Bytes ballot) {
+        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.of(revert));
+        return judged(ballot);
+    }
+
+    private Verdict judged(Bytes ballot) {
+        CompletableFuture<Verdict> verdict = intake.cast(poll.id, ballot);
+        runProofChecks();
+        return verdict.getNow(null);
+    }
+
+    private void runProofChecks() {
+        while (!proofChecks.isEmpty()) {
+            proofChecks.remove().run();
+        }
+    }
+}
