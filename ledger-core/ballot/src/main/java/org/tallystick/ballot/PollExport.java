@@ -1,10 +1,8 @@
 package org.tallystick.ballot;
 
 import java.io.InputStream;
-import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Ledger;
-import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
 import org.tallystick.codec.MalformedException;

@@ -18,8 +18,8 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.RevertedException;
-import org.tallystick.contract.Reason;
 import org.tallystick.ballot.internal.relay.BallotIntake;
+import org.tallystick.contract.Reason;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.AllPolls;
 import org.tallystick.contracts.poll.PollRecords.Head;
@@ -118,7 +118,7 @@ public final class Relay implements LedgerService {
                 ledger.state()::queryHere,
                 ledger::now,
                 threads.serial("proofs"),
-MAX_UNDER_WAY,
+                MAX_UNDER_WAY,
                 cast -> sender.call(cast).thenApply(Relay::revertIn));
         started = Optional.of(new Started(ledger, threads, intake));
     }

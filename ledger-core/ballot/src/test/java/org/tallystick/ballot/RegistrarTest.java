@@ -1,7 +1,5 @@
 package org.tallystick.ballot;
 
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.ListCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -13,6 +11,8 @@ import org.tallystick.ballot.contract.PollBench;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.ListCredentials;
+import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.model.Bytes;
 
 class RegistrarTest {

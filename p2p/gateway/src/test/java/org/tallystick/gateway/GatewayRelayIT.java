@@ -1,9 +1,5 @@
 package org.tallystick.gateway;
 
-import org.tallystick.contracts.poll.PollRecords.Voter;
-import org.tallystick.contracts.poll.PollRecords.Vote;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Overview;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -48,6 +44,10 @@ import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.RelayVoter;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Vote;
+import org.tallystick.contracts.poll.PollRecords.Voter;
 import org.tallystick.gateway.PollingNode.Held;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -176,7 +176,8 @@ class GatewayRelayIT {
         assertThat(json(get("relay/health/ready")).get("chainId").asString())
                 .isEqualTo(node.ledger.chainId().toHex());
         LightClient client = lightClient();
-        assertThat(client.verify(bytes("relay/v1/proofs/schemas/poll"))).isInstanceOf(VerificationResult.Verified.class);
+        assertThat(client.verify(bytes("relay/v1/proofs/schemas/poll")))
+                .isInstanceOf(VerificationResult.Verified.class);
         assertThat(client.verify(bytes("relay/v1/proofs/state/poll/01")))
                 .isInstanceOf(VerificationResult.Verified.class);
 

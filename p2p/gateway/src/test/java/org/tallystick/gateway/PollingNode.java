@@ -1,13 +1,5 @@
 package org.tallystick.gateway;
 
-import org.tallystick.contracts.poll.PollRecords.HeadOf;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.Propose;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.TrusteeRecords.Consent;
-import org.tallystick.contracts.poll.PollRecords.Head;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
@@ -30,6 +22,14 @@ import org.tallystick.ballot.Trustee;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Propose;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
@@ -46,8 +46,8 @@ final class PollingNode implements AutoCloseable {
     final HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(GatewayFixture.GENEROUS);
 
     /** A second gateway, on which a few requests use up the budget of an address. */
-    final HttpGateway frugal = HttpGateway.listen("127.0.0.1", 0)
-            .limits(new GatewayLimits(1_000, 1, Duration.ofSeconds(20)));
+    final HttpGateway frugal =
+            HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 1, Duration.ofSeconds(20)));
 
     final Ledger ledger;
 
@@ -84,10 +84,11 @@ final class PollingNode implements AutoCloseable {
         LedgerBuilder builder = Town.node(
                         directory, genesis -> genesis.governance(new Governance(governors, 2, 2)), new Poll())
                 .clock(new ShiftedClock());
-        GOVERNORS.forEach((name, key) ->
-                builder.service(new Trustee(node -> node.account(key), directory.resolve(name), Duration.ofMillis(20))));
+        GOVERNORS.forEach((name, key) -> builder.service(
+                new Trustee(node -> node.account(key), directory.resolve(name), Duration.ofMillis(20))));
         PrivateKey key = Town.key(4);
-        builder.service(new Relay(node -> node.account(key), List.of(OTHER_RELAY))).service(gateway);
+        builder.service(new Relay(node -> node.account(key), List.of(OTHER_RELAY)))
+                .service(gateway);
         ledger = builder.service(frugal).open();
         ledger.ready().join();
         Town.decide(

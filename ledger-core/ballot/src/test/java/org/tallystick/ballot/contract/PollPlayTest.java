@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
+import org.tallystick.ballot.internal.record.BenchQueries;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordAudit;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Query;
 import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Close;
 import org.tallystick.contracts.poll.PollRecords.Head;
@@ -29,6 +29,7 @@ import org.tallystick.contracts.poll.TrusteeRecords.Complain;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
 
 /**
@@ -134,19 +135,14 @@ class PollPlayTest {
     }
 
     private RecordAudit audit() throws Exception {
-        PollQueries queries = new PollQueries() {
-            @Override
-            public <R> R ask(Query<R> query) {
-                try {
-                    return poll.bench.query(query);
-                } catch (ContractRevert reverted) {
-                    throw new AssertionError(reverted);
-                }
-            }
-        };
+        PollQueries queries = new BenchQueries(poll.bench);
         Head head = poll.head();
         LedgerRecord record = new LedgerRecord(queries, queries.ask(new OverviewOf(poll.id)));
         RecordAudit audit = RecordAudit.ofFirstBallots();
+        for (ArchiveEntry entry : record.electionAndTrustees(head)) {
+            audit.accept(entry);
+        }
+        audit.accept(ArchiveEntry.data(RecordJson.points(poll.draft.credentials())));
         while (record.events() <= head.lastEvent().orElseThrow().height()) {
             for (ArchiveEntry entry : record.next(head)) {
                 audit.accept(entry);

@@ -14,10 +14,12 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Propose;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.ContractId;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
@@ -39,9 +41,20 @@ final class PollCommands {
     }
 
     private static void requireContract(RunningNode node) {
-        if (!node.ledger().state().schemas().containsKey(new Poll().id().name())) {
+        ContractId poll = new Poll().id();
+        if (!node.ledger().state().schemas().containsKey(poll.name())) {
             throw Exit.CONTRACTS.because(
                     "this ledger has no polls; a governor adds them with tallystick propose polls");
+        } else if (node.ledger().state().codec(poll).isEmpty()) {
+            throw Exit.USAGE.because(
+                    "this node does not take part in polls; set trustee=true or relay=true, and restart it");
+        }
+    }
+
+    private static void requirePoll(RunningNode node, String poll) {
+        requireContract(node);
+        if (node.ledger().query(new HeadOf(poll)).join().isEmpty()) {
+            throw Exit.REJECTED.because("the ledger has no such poll; its proposal may still need votes");
         }
     }
 
@@ -94,8 +107,8 @@ final class PollCommands {
 
         @Override
         public Reply run(RunningNode node) throws IOException, InterruptedException {
-            requireContract(node);
             Registrar list = PollFiles.readList(listFile);
+            requirePoll(node, list.poll());
             list.upload(node.ledger(), signing.at(node));
             return Reply.ok("The ledger has all " + list.list().size() + " credentials of " + list.poll() + ".")
                     .with("poll", list.poll());
@@ -114,7 +127,7 @@ final class PollCommands {
 
         @Override
         public Reply run(RunningNode node) throws IOException {
-            requireContract(node);
+            requirePoll(node, poll);
             PollExport export = PollExport.of(node.ledger(), poll)
                     .orElseThrow(() -> Exit.NOT_READY.because("the poll has no record, as it has not opened"));
             Path record = Files.createDirectories(directory).resolve(poll + ".bel");

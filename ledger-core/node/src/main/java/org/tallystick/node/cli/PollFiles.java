@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,7 @@ final class PollFiles {
 
     private static Instant time(JsonNode json) throws MalformedException {
         try {
-            return OffsetDateTime.parse(json.text()).toInstant();
+            return OffsetDateTime.parse(json.text()).toInstant().truncatedTo(ChronoUnit.MILLIS);
         } catch (DateTimeParseException e) {
             throw json.expected("a time with its offset, such as 2030-05-01T09:00+02:00");
         }

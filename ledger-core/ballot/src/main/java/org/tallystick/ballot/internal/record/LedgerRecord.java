@@ -64,7 +64,8 @@ public final class LedgerRecord {
 
     /** The credentials of the batch with a number, from 1. */
     List<Bytes> batch(int number) {
-        return present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number).credentials();
+        return present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number)
+                .credentials();
     }
 
     /** The number of events that have been read. The first is the setup, and the ballots follow it. */
@@ -86,7 +87,10 @@ public final class LedgerRecord {
         List<ArchiveEntry> entries = new ArrayList<>();
         EventChain.Step step;
         if (chain.length() == 0) {
-            step = EventChain.setup(election.hash(), Sha256.hash(trustees(head).content()), terms.credentials().hash());
+            step = EventChain.setup(
+                    election.hash(),
+                    Sha256.hash(trustees(head).content()),
+                    terms.credentials().hash());
         } else if (chain.length() <= head.turnout()) {
             step = ballot((int) chain.length(), entries);
         } else {

@@ -1,8 +1,5 @@
 package org.tallystick.ballot.internal.record;
 
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
-import org.tallystick.contracts.poll.PollRecords.Head;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,6 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
@@ -42,7 +42,8 @@ public final class RecordStream extends InputStream {
         this.list = poll.terms().credentials();
         this.maxEvents = maxEvents;
         try {
-            this.writer = new ArchiveWriter(written, poll.election().orElseThrow().fixed());
+            this.writer =
+                    new ArchiveWriter(written, poll.election().orElseThrow().fixed());
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot be written", e);
         }

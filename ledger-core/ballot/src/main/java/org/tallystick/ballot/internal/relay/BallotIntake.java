@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.tallystick.api.RevertedException;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.PollQueries;
@@ -193,7 +192,8 @@ public final class BallotIntake {
         } else if (box.check(cast.ballot()).fault().isPresent()) {
             return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
         }
-        return submit.apply(cast).thenApply(revert -> revert.map(this::verdictAfter).orElse(Verdict.RECORDED));
+        return submit.apply(cast)
+                .thenApply(revert -> revert.map(this::verdictAfter).orElse(Verdict.RECORDED));
     }
 
     /** The ledger can have moved on since the checks. */

@@ -1,11 +1,5 @@
 package org.tallystick.ballot.internal.record;
 
-import org.tallystick.contracts.poll.PollRecords.BatchOf;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.BallotOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +19,12 @@ import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.BallotOf;
+import org.tallystick.contracts.poll.PollRecords.BatchOf;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 
 /** The archive that {@link LedgerRecord} and {@link RecordStream} make of one poll, judged by the verifier. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -63,8 +63,9 @@ class RecordStreamTest {
             Path file = Files.write(directory.resolve("poll.bel"), archive(ledger, stage, Long.MAX_VALUE));
 
             assertThat(PollVerifier.verify(file, 1))
-                    .isInstanceOfSatisfying(PollVerifier.Valid.class, valid -> assertThat(valid.differenceFrom(stage))
-                            .isEmpty());
+                    .isInstanceOfSatisfying(
+                            PollVerifier.Valid.class,
+                            valid -> assertThat(valid.differenceFrom(stage)).isEmpty());
         }
     }
 

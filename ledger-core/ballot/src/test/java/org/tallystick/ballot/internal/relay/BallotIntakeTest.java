@@ -1,12 +1,5 @@
 package org.tallystick.ballot.internal.relay;
 
-import org.tallystick.contracts.poll.PollRecords.WrongPhase;
-import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
-import org.tallystick.contracts.poll.PollRecords.TooEarly;
-import org.tallystick.contracts.poll.PollRecords.Cast;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.Withdraw;
-import org.tallystick.contracts.poll.PollRecords.TooLate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -30,7 +23,13 @@ import org.tallystick.ballot.internal.record.BenchQueries;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
+import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.TooLate;
+import org.tallystick.contracts.poll.PollRecords.Withdraw;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 

@@ -3,13 +3,13 @@ package org.tallystick.gateway.internal.http;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import org.tallystick.contracts.poll.Poll;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.DepositRoute;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.gateway.internal.routes.RelayRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
+import org.tallystick.gateway.internal.routes.RelayRoutes;
 
 /** The largest head and body that a request may have. Thread-safe. */
 final class SizeLimits {

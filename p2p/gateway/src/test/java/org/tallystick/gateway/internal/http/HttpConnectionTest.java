@@ -10,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.SequenceInputStream;
-import org.tallystick.gateway.internal.reply.Download;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.routes.PageFiles;
 import org.tallystick.gateway.internal.routes.Route;
@@ -78,7 +78,8 @@ class HttpConnectionTest {
                 open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
                 open(Route.post("/size")).answerJson(Object.class, request -> request.takeBody().length),
                 open(Route.post("/v1/deposits/size")).answerJson(Object.class, request -> request.takeBody().length),
-                ofRelay(Route.post("/relay/size")).answerJson(Object.class, request -> request.takeBytes().size()),
+                ofRelay(Route.post("/relay/size"))
+                        .answerJson(Object.class, request -> request.takeBytes().size()),
                 ofRelay(Route.get("/relay/large")).answerJson(Object.class, request -> "x".repeat(LARGE)),
                 ofRelay(Route.get("/relay/file")).answerLater(json, request -> download(InputStream.nullInputStream())),
                 ofRelay(Route.get("/relay/broken")).answerLater(json, request -> download(new PipedInputStream())),
@@ -289,6 +290,8 @@ class HttpConnectionTest {
 
     @Test
     void theHeadOfADownloadReadsNothing() {
-        assertThat(sendAndDrain(head("HEAD /relay/broken"))).startsWith("HTTP/1.1 200").doesNotContain("#");
+        assertThat(sendAndDrain(head("HEAD /relay/broken")))
+                .startsWith("HTTP/1.1 200")
+                .doesNotContain("#");
     }
 }

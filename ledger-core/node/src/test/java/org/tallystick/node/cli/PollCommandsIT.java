@@ -1,0 +1,176 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.ballot.PollVerifier;
+import org.tallystick.ballot.Trustee;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/** The commands of the guide to polls, on a closed network whose one node has the trustees of three governors. */
+@Timeout(300)
+class PollCommandsIT {
+    private final Map<String, Signer> governors = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private RunningNode node;
+
+    @Test
+    void aPollIsProposedVotedInAndExportedWithoutAnApplication() throws Exception {
+        try (NodeSettings settings = found();
+                Ledger ledger = open(settings)) {
+            node = new RunningNode(ledger, settings);
+            ledger.ready().join();
+            String poll = makeFiles();
+            assertThat(atNode("propose poll terms.json codes.txt", Exit.USAGE)).contains("not the public list");
+            assertThat(atNode("poll-list list.txt", Exit.REJECTED)).contains("no such poll");
+
+            atNode("propose poll terms.json list.txt", Exit.OK);
+            assertThat(atNode("poll-list list.txt", Exit.OK)).contains("all 20 credentials");
+            atNode("poll-export " + poll + " out", Exit.NOT_READY);
+            consentAndAwaitOpening(poll);
+
+            String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
+                    + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
+                    + " --code code.txt ";
+            assertThat(here(vote + poll, Exit.OK)).contains("2 A playground", "has not voted");
+            assertThat(here(vote + poll + " 1,2 1", Exit.USAGE)).contains("question 1 takes");
+            String received = here(vote + poll + " none 1,2", Exit.OK);
+            assertThat(here(vote + poll, Exit.OK)).endsWith(received);
+            assertThat(here(vote + poll + " 1 1", Exit.REJECTED)).contains("the first is final");
+
+            atNode("poll-export " + poll + " out", Exit.OK);
+            assertThat(PollVerifier.verify(directory.resolve("out/" + poll + ".bel"), 1))
+                    .isInstanceOfSatisfying(
+                            PollVerifier.Valid.class,
+                            valid -> assertThat(valid.ballots()).isOne());
+            assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
+        }
+    }
+
+    /** Returns the poll's id. */
+    private String makeFiles() throws Exception {
+        String printed = here("poll-codes 20 codes.txt list.txt", Exit.OK);
+        assertThat(here("poll-codes 20 more.txt list.txt", Exit.USAGE)).contains("exists already");
+        Path codes = directory.resolve("codes.txt");
+        String code = Files.readAllLines(codes).get(0);
+        assertThat(OwnerOnlyFile.exposure(codes)).isEmpty();
+        assertThat(printed + Files.readString(directory.resolve("list.txt"))).doesNotContain(code);
+        Files.writeString(directory.resolve("code.txt"), code + "\n");
+        Ledger ledger = node.ledger();
+        Files.writeString(
+                directory.resolve("terms.json"),
+                PollFilesTest.TERMS
+                        .replace(
+                                "2030-05-01T09:00+02:00",
+                                ledger.now().minusSeconds(60).toString())
+                        .replace(
+                                "2030-05-15T21:00+02:00",
+                                ledger.now().plusSeconds(86_400).toString()));
+        return Files.readAllLines(directory.resolve("list.txt")).get(0);
+    }
+
+    private void consentAndAwaitOpening(String poll) {
+        governors.forEach((name, key) -> {
+            AccountClient governor = node.ledger().account(key);
+            governor.call(new Consent(poll, head(poll).terms(), name, governor.id()))
+                    .join()
+                    .resultOrThrow();
+        });
+        await().pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> head(poll).phase() == Phase.OPEN);
+    }
+
+    private Head head(String poll) {
+        return node.ledger().query(new HeadOf(poll)).join().orElseThrow();
+    }
+
+    private NodeSettings found() {
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY, directory.resolve("delft").toString(),
+                        Setting.LISTEN, "127.0.0.1:0",
+                        Setting.GATEWAY_LISTEN, "127.0.0.1:0",
+                        Setting.RELAY, "true"));
+        Validator validator = settings.createKeys().validator("delft");
+        governors.put("delft", settings.account());
+        for (String name : List.of("gouda", "leiden")) {
+            governors.put(
+                    name,
+                    PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(name)).toBytes().toArray()));
+        }
+        List<Governor> seats = governors.entrySet().stream()
+                .map(named -> new Governor(
+                        named.getKey(),
+                        AccountCodec.idOf(named.getValue().publicKey()),
+                        named.getValue().publicKey()))
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        GenesisFile.save(
+                settings.path(Setting.GENESIS),
+                settings.foundingWithApplication("towns", List.of())
+                        .closedNetwork()
+                        .validator(validator)
+                        .governance(new Governance(seats, 1, 2))
+                        .build());
+        return settings;
+    }
+
+    private Ledger open(NodeSettings settings) {
+        LedgerBuilder builder = settings.addServices(settings.builder(List.of()), Optional.empty());
+        governors.forEach((name, key) -> builder.service(
+                new Trustee(ledger -> ledger.account(key), directory.resolve(name + "-seeds"), Duration.ofMillis(20))));
+        return builder.open();
+    }
+
+    private String atNode(String commandLine, Exit expected) {
+        return type(commandLine, Optional.of(node), expected);
+    }
+
+    private String here(String commandLine, Exit expected) {
+        return type(commandLine, Optional.empty(), expected);
+    }
+
+    private String type(String commandLine, Optional<RunningNode> at, Exit expected) {
+        StringWriter output = new StringWriter();
+        int code =
+                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, at).execute(commandLine.split(" "));
+        assertThat(Exit.values()[code]).as("%s: %s", commandLine, output).isEqualTo(expected);
+        return output.toString();
+    }
+}
