@@ -21,6 +21,11 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
 
     private static final int MAX_SOURCES = 8;
 
+    /** {@link ListSheet} refuses a larger file. */
+    private static final int MAX_UNPACKED_BYTES = 32 << 20;
+
+    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+
     /**
      * A file as it was read.
      *
@@ -34,12 +39,27 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
     /** The lines below the headings, and the columns of each field. */
     public record MappedLines(List<Line> lines, ColumnMapping mapping) {}
 
-    /** Refuses the operation with {@code List} and the problem, such as {@code ListPDF}, if the file cannot be read. */
+    /**
+     * Refuses the operation with {@code List} and the problem, such as {@code ListPDF}, if the file cannot be read.
+     *
+     * @param file may be packed with gzip, as the pages send a list that would not fit a request
+     */
     public static ListFile read(Blob file, List<ListField> fields) throws IOException {
         try (InputStream content = file.open()) {
-            return new ListFile(ListSheet.read(content.readAllBytes()), fields);
+            return new ListFile(ListSheet.read(unpacked(content.readAllBytes())), fields);
         } catch (UnreadableFileException e) {
             throw Operation.refusal("List" + e.problem());
+        }
+    }
+
+    private static byte[] unpacked(byte[] file) {
+        if (file.length < GZIP.length || !Arrays.equals(file, 0, GZIP.length, GZIP, 0, GZIP.length)) {
+            return file;
+        }
+        try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(file))) {
+            return content.readNBytes(MAX_UNPACKED_BYTES + 1);
+        } catch (IOException e) {
+            throw Operation.refusal("ListDAMAGED");
         }
     }
 

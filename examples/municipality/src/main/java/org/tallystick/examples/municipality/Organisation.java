@@ -106,6 +106,12 @@ public final class Organisation {
         return STAFF.or(suppliers());
     }
 
+    /** A member of its staff by the pseudonym; the name is empty if it is not known. */
+    public Staff staff(Hash person) {
+        Optional<Version<Staff.StaffName>> known = dossiers().find(person, Staff.StaffName.class);
+        return new Staff(person, known.map(version -> version.value().name()).orElse(""));
+    }
+
     /** Its name as the pages show it. Invoices take that of its particulars instead. */
     public String name() {
         return name;

@@ -148,6 +148,7 @@ public final class TownApplication extends Application {
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,
+PollsPart.OPTIONS,
                         StaffSignIn.OPTIONS)
                 .flatMap(List::stream)
                 .toList();

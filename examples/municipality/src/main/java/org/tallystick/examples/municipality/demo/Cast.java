@@ -160,6 +160,11 @@ public record Cast(List<CastMember> members) {
                 .toList();
     }
 
+    /** Whether the validators are trustees and relays for the polls of a member. */
+    boolean hasPolls() {
+        return members.stream().anyMatch(member -> member.subjects().contains(POLLS));
+    }
+
     /** The organisations that run the application. */
     List<String> withApplication() {
         return members.stream()

@@ -79,12 +79,21 @@ record Founding(Cast cast, LocalCluster cluster) {
     private void writeFiles(CastMember member, Path home) throws IOException {
         int index = cast.ids().indexOf(member.id());
         Map<String, String> settings = ofNode(index);
-        if (member.hasApplication()) {
+        boolean servesPolls = cast.hasPolls() && index < Cast.VALIDATORS;
+        if (member.hasApplication() || servesPolls) {
             String before = MadeUpNode.read(home).getProperty("gateway.listen");
             int port = before == null
                     ? cluster.reservePort()
                     : cluster.reservePort(URI.create("//" + before).getPort());
-            settings.putAll(ofApplication(member, port));
+            settings.put("gateway.listen", "127.0.0.1:" + port);
+            settings.put("gateway.work-millis", "10000"); // all made-up people share one address
+        }
+        if (servesPolls) {
+            settings.put(Setting.TRUSTEE.key(), "true");
+            settings.put(Setting.RELAY.key(), "true");
+        }
+        if (member.hasApplication()) {
+            settings.putAll(ofApplication(member));
             settings.putAll(ofSubjects(member));
         } else {
             settings.put("projection", "false");
@@ -95,7 +104,8 @@ record Founding(Cast cast, LocalCluster cluster) {
             Files.writeString(home.resolve("passphrase"), PASSPHRASE);
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
-        if (member.id().equals(MadeUpTown.TOWN) && !Files.exists(home.resolve("account.p12"))) {
+        boolean hasAccount = servesPolls || member.id().equals(MadeUpTown.TOWN);
+        if (hasAccount && !Files.exists(home.resolve("account.p12"))) {
             KeyFile.create(
                     home.resolve("account.p12"),
                     NodeSettings.ACCOUNT_KEY,
@@ -128,7 +138,7 @@ record Founding(Cast cast, LocalCluster cluster) {
         return settings;
     }
 
-    private static Map<String, String> ofApplication(CastMember member, int port) {
+    private static Map<String, String> ofApplication(CastMember member) {
         return Map.of(
                 "application",
                 TownApplication.NAME,
@@ -143,11 +153,7 @@ record Founding(Cast cast, LocalCluster cluster) {
                 "application.sign-in.made-up-persons",
                 member.staff().stream()
                         .map(person -> person.name() + "=" + person.role())
-                        .collect(Collectors.joining("; ")),
-                "gateway.listen",
-                "127.0.0.1:" + port,
-                "gateway.work-millis",
-                "10000"); // all made-up people share one address
+                        .collect(Collectors.joining("; ")));
     }
 
     private static Map<String, String> ofSubjects(CastMember member) {
@@ -184,6 +190,23 @@ record Founding(Cast cast, LocalCluster cluster) {
             }
             for (CastMember party : parties) {
                 MadeUpNode.set(homes.apply(party.id()), Map.of("application.trial-region", region.toString()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the settings", e);
+        }
+    }
+
+    /** Tells each relay the addresses of the others. Their ports must have been chosen. */
+    void linkRelays(Function<String, Path> homes) {
+        try {
+            Map<String, String> relays = new LinkedHashMap<>();
+            for (String name : cast.ids().subList(0, Cast.VALIDATORS)) {
+                relays.put(name, "http://" + MadeUpNode.read(homes.apply(name)).getProperty("gateway.listen"));
+            }
+            for (String name : relays.keySet()) {
+                List<String> others = new ArrayList<>(relays.values());
+                others.remove(relays.get(name));
+                MadeUpNode.set(homes.apply(name), Map.of(Setting.OTHER_RELAYS.key(), String.join(",", others)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the settings", e);

@@ -167,6 +167,9 @@ public final class MadeUpTown implements AutoCloseable {
         if (cast.equals(Cast.ALL_SUBJECTS)) {
             founding.linkPages(this::home);
         }
+        if (cast.hasPolls()) {
+            founding.linkRelays(this::home);
+        }
         progress.accept("Starting their nodes");
         cast.ids().parallelStream().filter(name -> !latecomers.contains(name)).forEach(this::start);
         if (cast.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {

@@ -1,19 +1,78 @@
 package org.tallystick.examples.municipality.polls;
 
-import org.tallystick.application.Application.Definition;
-import org.tallystick.application.Mandate;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.Town;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Values;
 
-/** The officers' side of polls: drafts, the list of voters, letters and the end of that list. */
+/**
+ * The officers' side of polls, and the registrar. One officer drafts and prints; to propose and to withdraw are orders of two.
+ * {@code docs/polls.md} has the steps and the limits.
+ */
 public final class PollsPart {
+    static final Option SEEDS = new Option("polls.seeds", "poll-seeds", "The folder of the secrets from which the codes of polls follow");
+    static final Option TRUSTEES = new Option("polls.trustees", "", "The organisations that hold the key of a poll, with commas between them; the validators if empty");
+
+    /** The settings of this package. */
+    public static final List<Option> OPTIONS = List.of(SEEDS, TRUSTEES);
+
+    /** All that the office ever proposes, since each poll stays in the state. The governors can raise it. */
+    private static final long MAX_POLLS = 200;
+
+    private static final Duration UPKEEP_PAUSE = Duration.ofMillis(500);
+
     private PollsPart() {}
 
-    /** Registers what this package adds. */
-    public static void install(Organisation organisation, Definition application) {}
+    /** Registers the dossiers, orders, operations and tasks of this package. */
+    public static void install(Organisation organisation, Definition application) {
+        Values values = application.setup().values();
+        Kit kit = organisation.kit();
+        PollStore store = new PollStore(kit, new CodeSeeds(values.path(SEEDS.key())));
+        String named = values.text(TRUSTEES.key()).strip();
+        PollOrders orders = new PollOrders(store, () -> named.isEmpty() ? validatorsOf(kit) : List.of(named.split("[,\\s]+", -1)));
+        installDrafts(new PollDrafts(store, orders), application);
+        installOrders(orders, new PollWatch(store), application);
+        installLetters(new PollPost(organisation, store), application);
+        PollUpkeep upkeep = new PollUpkeep(store);
+        application.keep(PollStore.CodesDestroyed.KIND);
+        application.every(UPKEEP_PAUSE, upkeep::listCredentials);
+        application.every(UPKEEP_PAUSE, upkeep::destroySeeds);
+    }
 
-    /** Adds what an organisation needs to hold polls. */
+    private static List<String> validatorsOf(Kit kit) {
+        return kit.ledger().config().validators().validators().stream().map(Validator::name).sorted().toList();
+    }
+
+    private static void installDrafts(PollDrafts drafts, Definition application) {
+        application.keep(PollStore.PollDraft.KIND);
+        application.keep(VoterRoll.KIND);
+        application.read(ListPolls.class, Town.OFFICERS, (asked, request) -> drafts.list(asked));
+        application.read(ShowPoll.class, Town.OFFICERS, (asked, request) -> drafts.show(asked.poll()));
+        application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
+        application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
+        application.read(InspectResidents.class, Town.OFFICERS, (asked, request) -> ResidentList.inspect(asked));
+        application.write(CountResidents.class, Town.OFFICERS, (wish, request) -> ResidentList.read(wish.list()).count());
+        application.write(ChooseVoters.class, Town.OFFICERS, drafts::chooseVoters);
+        application.read(ShowVoterRoll.class, Town.OFFICERS, (asked, request) -> drafts.store().roll(asked.poll()).map(Version::value));
+        application.read(FindVoters.class, Town.OFFICERS, (asked, request) -> drafts.find(asked));
+    }
+
+    private static void installOrders(PollOrders orders, PollWatch watch, Definition application) {
+        application.order(orders.proposing);
+        application.order(orders.withdrawing);
+        application.write(ProposePoll.class, Town.OFFICERS, orders::propose);
+        application.write(WithdrawPoll.class, Town.OFFICERS, orders::withdraw);
+        application.read(FollowPoll.class, Town.OFFICERS, (asked, request) -> watch.follow(asked.poll()));
+        application.read(ProveVotersErased.class, Town.OFFICERS, (asked, request) -> watch.proveErasure(asked.poll()));
+    }
+
+    private static void installLetters(PollPost post, Definition application) {
+        application.keep(PollPost.CodeHandout.KIND);
+        application.read(ShowPollLetters.class, Town.OFFICERS, (asked, request) -> post.log(asked.poll()));
+        application.write(PrintPollLetters.class, Town.OFFICERS, post::print);
+        application.write(ReprintPollLetter.class, Town.OFFICERS, post::reprint);
+    }
+
+    /** Adds what an organisation needs to hold polls, beside its service and its sign-in. */
     public static void addMandate(Mandate mandate) {
-        mandate.office(Town.OFFICER);
+        mandate.office(Town.OFFICER).officeRole(Town.OFFICER, Poll.ORGANISER, Amount.of(MAX_POLLS));
     }
 }

@@ -1,0 +1,157 @@
+package org.tallystick.examples.municipality.demo;
+
+/** Takes polls through the town's own operations, as its officers and the trustees' governors do. Methods block. */
+public final class PollDesk {
+    /** The one district of {@link #residents}. */
+    public static final String DISTRICT = "Oosterpark";
+
+    private static final List<String> SURNAMES = List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smit", "Pinas");
+
+    /** Three residents share a house. */
+    private static final int HOUSEHOLD = 3;
+
+    private final MadeUpTown town;
+
+    /**
+     * A question for {@link #outline}.
+     *
+     * @param budget cents, if winners are wanted
+     * @param costs cents for each option; empty without a budget
+     */
+    public record Asked(String text, List<String> options, int min, int max, boolean blank, Optional<Long> budget, List<Long> costs) {
+        /** Exactly one of the options, or blank. */
+        public static Asked oneOf(String text, String... options) {
+            return new Asked(text, List.of(options), 1, 1, true, Optional.empty(), List.of());
+        }
+
+        /** Between {@code min} and {@code max} of the options, and no blank. */
+        public static Asked between(int min, int max, String text, List<String> options) {
+            return new Asked(text, options, min, max, false, Optional.empty(), List.of());
+        }
+
+        /** The same with winners within a budget; all in cents. */
+        public Asked within(long total, List<Long> each) {
+            return new Asked(text, options, min, max, blank, Optional.of(total), each);
+        }
+    }
+
+    /** A poll whose election is fixed, with the codes of its letters in their order. */
+    public record OpenPoll(String id, List<String> codes) {}
+
+    /** The cast must give the town {@link TownSubject#POLLS}. */
+    public PollDesk(MadeUpTown town) {
+        this.town = town;
+    }
+
+    /** A poll that is open from now on for some time. */
+    public PollOutline outline(String name, String description, Duration open, int minTurnout, Asked... asked) {
+        List<QuestionTerms> questions = new ArrayList<>();
+        List<Option> options = new ArrayList<>();
+        for (Asked question : asked) {
+            for (int place = 0; place < question.options().size(); place++) {
+                Amount cost = question.costs().isEmpty() ? Amount.ZERO : Amount.of(question.costs().get(place));
+                options.add(new Option(questions.size(), question.options().get(place), cost));
+            }
+            questions.add(new QuestionTerms(question.text(), question.min(), question.max(), question.blank(), question.budget().map(Amount::of)));
+        }
+        Instant now = town.now().truncatedTo(ChronoUnit.SECONDS);
+        return new PollOutline(name, description, questions, options, now, now.plus(open), minTurnout);
+    }
+
+    /** The name on the letter with a number, from 1. No two are equal within a house. */
+    public static String nameOf(int number) {
+        return (char) ('A' + number % 23) + ". " + SURNAMES.get(number / HOUSEHOLD % SURNAMES.size());
+    }
+
+    /** A list of made-up residents of {@link #DISTRICT}, packed as the page packs a large one. */
+    public static ResidentFile residents(int count) {
+        StringBuilder csv = new StringBuilder("Naam;Adres;Wijk\n");
+        for (int number = 1; number <= count; number++) {
+            csv.append("%s;Lindelaan %s, 9999 LL Kerfstede;%s\n".formatted(nameOf(number), number / HOUSEHOLD + 1, DISTRICT));
+        }
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write(csv.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new ResidentFile(Blob.of(Bytes.wrap(packed.toByteArray())), Optional.empty(), Optional.empty());
+    }
+
+    /** {@link #propose}, {@link #consent}, {@link #await} and {@link #print}. All four nodes must run. */
+    public OpenPoll open(PollOutline outline, int voters) {
+        String poll = propose(outline, voters);
+        consent(poll);
+        await(poll, Phase.OPEN);
+        return new OpenPoll(poll, print(poll));
+    }
+
+    /** One officer drafts a poll for {@link #residents}, and a second approves it. Returns its id. */
+    public String propose(PollOutline outline, int voters) {
+        String poll = town.officer(0).call(new SavePollDraft(Optional.empty(), outline));
+        town.officer(0).call(new ChooseVoters(poll, residents(voters), List.of(DISTRICT)));
+        town.carryOut(new ProposePoll(poll));
+        return poll;
+    }
+
+    /** The governor of each trustee's organisation consents, as {@code tallystick trustee} lets a real one. */
+    public void consent(String poll) {
+        town.query(new Poll.TermsOf(poll)).trustees().parallelStream().forEach(organisation -> consent(poll, organisation));
+    }
+
+    /** The same for one organisation. */
+    public void consent(String poll, String organisation) {
+        PrivateKey governor = town.governorKey(organisation);
+        Poll.Consent consent = new Poll.Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
+        town.ledger().account(governor).call(consent).join().resultOrThrow();
+    }
+
+    /** As the foundation's node has it. */
+    public Head head(String poll) {
+        return town.ledger().query(new Poll.HeadOf(poll)).join().orElseThrow();
+    }
+
+    /**
+     * Returns when all running applications show a poll in a phase.
+     *
+     * @throws IllegalStateException if the poll ends otherwise
+     */
+    public Head await(String poll, Phase phase) {
+        Patience.await("the phase " + phase, () -> head(poll).phase() == phase || head(poll).phase().isOver());
+        Head head = head(poll);
+        if (head.phase() != phase) {
+            throw new IllegalStateException("the poll is " + head.phase() + ", not " + phase);
+        }
+        town.catchUp();
+        return head;
+    }
+
+    /** An officer prints all letters, which can be done three times. Returns their codes. */
+    public List<String> print(String poll) {
+        return town.officer(0).call(new ShowPollLetters(poll)).parts().stream()
+                .flatMap(part -> town.officer(0).call(new PrintPollLetters(poll, part.part())).stream())
+                .map(PollLetter::code)
+                .toList();
+    }
+
+    /** What the QR code of a letter holds. */
+    public String address(String poll, String code) {
+        return town.uri() + "/app/vote.html#poll=" + poll + "&chain=" + town.ledger().chainId().toHex() + "&code=" + code;
+    }
+
+    /** The gateways that relay, the town's first. */
+    public List<URI> relays() {
+        return town.cast().ids().stream().limit(Cast.VALIDATORS).map(town::uri).toList();
+    }
+
+    /** Moves the town's clock to the end of a poll, which also ends every poll that closes earlier. Returns it counted or void. */
+    public Head finish(String poll) {
+        Duration left = Duration.between(town.now(), town.query(new Poll.DeadlineOf(poll, town.now())));
+        if (!left.isNegative()) {
+            town.advance(left.plusSeconds(1));
+        }
+        Patience.await("the result", () -> head(poll).phase().isOver());
+        town.catchUp();
+        return head(poll);
+    }
+}

@@ -1,0 +1,28 @@
+package org.tallystick.examples.municipality.polls;
+
+/** The letters of one poll. Each code follows from the seed, the roll's salt and the letter's number, so none is stored. */
+final class PollCodes {
+    private final String poll;
+    private final String secret;
+    private final List<ListedVoter> voters;
+
+    PollCodes(String poll, Hash seed, RollFile roll) {
+        this.poll = poll;
+        this.secret = seed.toHex() + roll.salt().toHex();
+        this.voters = roll.voters();
+    }
+
+    /** By its number, from 1. */
+    PollLetter letter(int number) {
+        return new PollLetter(voters.get(number - 1), code(number));
+    }
+
+    /** Computes all public credentials, which takes seconds for a large poll. */
+    Registrar registrar() {
+        return Registrar.of(poll, IntStream.rangeClosed(1, voters.size()).mapToObj(this::code).toList());
+    }
+
+    private String code(int number) {
+        return Registrar.code(Sha256.hash(Bytes.utf8("letter " + number + " of " + secret)));
+    }
+}

@@ -1,0 +1,61 @@
+package org.tallystick.examples.municipality.polls;
+
+import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
+
+/** What one officer does alone: the questions and the voters of a poll that is not proposed yet. */
+record PollDrafts(PollStore store, PollOrders orders) {
+    private static final int PAGE = 50;
+
+    PollPage list(ListPolls asked) {
+        Dossiers.Page<PollDraft> page = store.kit().dossiers().newest(PollDraft.class, asked.before().orElse(0L), PAGE);
+        Map<String, Hash> waiting = orders.waiting();
+        List<PollView> polls = page.versions().stream()
+                .map(Version::value)
+                .filter(draft -> !draft.isDropped())
+                .map(draft -> viewOf(draft, waiting))
+                .toList();
+        return new PollPage(polls, page.next());
+    }
+
+    PollView show(String poll) {
+        return viewOf(store.draft(poll).value(), orders.waiting());
+    }
+
+    private PollView viewOf(PollDraft draft, Map<String, Hash> waiting) {
+        String poll = draft.poll();
+        Optional<Head> head = store.head(poll);
+        return head.isPresent()
+                ? new PollView(poll, PollOutline.of(store.terms(poll)), Optional.empty(), head)
+                : new PollView(poll, draft.outline(), Optional.ofNullable(waiting.get(poll)), head);
+    }
+
+    String save(SavePollDraft wish, Clerk clerk) {
+        String poll = wish.poll().orElseGet(Registrar::newPollId);
+        Optional<Version<PollDraft>> before = wish.poll().map(orders::changeableDraft);
+        PollDraft draft = new PollDraft(poll, wish.outline().cleaned(), false);
+        orders.checkOutline(poll, draft.outline(), Poll.MAX_CREDENTIALS);
+        clerk.file(before.map(version -> version.revise(draft)).orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
+        return poll;
+    }
+
+    void drop(DropPollDraft wish, Clerk clerk) {
+        Version<PollDraft> draft = orders.changeableDraft(wish.poll());
+        store.roll(wish.poll()).ifPresent(clerk::discard);
+        clerk.file(draft.revise(new PollDraft(wish.poll(), draft.value().outline(), true)));
+    }
+
+    VoterRoll chooseVoters(ChooseVoters wish, Clerk clerk) throws IOException {
+        orders.changeableDraft(wish.poll());
+        Set<String> districts = Set.copyOf(wish.districts());
+        List<ListedVoter> voters = ResidentList.read(wish.list()).votersOf(districts);
+        Bytes file = new RollFile(Secrets.random(), voters).toBytes();
+        require(file.size() <= Dossiers.MAX_FILE_BYTES, "ListTOO_LARGE");
+        store.roll(wish.poll()).ifPresent(clerk::discard); // an order that is not signed yet could still adopt it
+        VoterRoll roll = VoterRoll.of(wish.poll(), districts, voters);
+        return clerk.draft(Edit.create(PollStore.rollId(wish.poll()), roll).withFile(file)).value();
+    }
+
+    List<ListedVoter> find(FindVoters asked) {
+        return store.roll(asked.poll()).map(roll -> store.fileOf(roll).find(asked.text())).orElse(List.of());
+    }
+}

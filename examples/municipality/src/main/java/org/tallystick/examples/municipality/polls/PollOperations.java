@@ -1,0 +1,145 @@
+package org.tallystick.examples.municipality.polls;
+
+/** The officers' operations on polls, and their answers. {@code docs/polls.md} has the steps. None says who has voted. */
+public final class PollOperations {
+    private PollOperations() {}
+
+    /** The organisation's polls and drafts, the last changed first, before a position. */
+    public record ListPolls(Optional<Long> before) implements Operation.Read<PollPage> {}
+
+    /** Some polls, and where to continue. */
+    public record PollPage(List<PollView> polls, Optional<Long> next) {}
+
+    /** One poll or draft. */
+    public record ShowPoll(String poll) implements Operation.Read<PollView> {}
+
+    /**
+     * A poll or its draft.
+     *
+     * @param outline from the ledger once it is proposed
+     * @param order the proposal that waits for a second officer
+     * @param head present once it is proposed
+     */
+    public record PollView(String poll, PollOutline outline, Optional<Hash> order, Optional<Head> head) {}
+
+    /** Saves a draft, and answers with its id. Without an id it makes a new one. */
+    public record SavePollDraft(Optional<String> poll, PollOutline outline) implements Operation.Write<String> {}
+
+    /** Takes a draft off the list. */
+    public record DropPollDraft(String poll) implements Operation.Write<Void> {}
+
+    /** Shows the first lines of a list of residents, and suggests its columns. */
+    public record InspectResidents(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
+
+    /**
+     * A list of residents, and how to read it.
+     *
+     * @param sheet counted from 0; by default the one whose headings fit best
+     * @param mapping by default the suggested one
+     */
+    public record ResidentFile(Blob file, Optional<Integer> sheet, Optional<ColumnMapping> mapping) {}
+
+    /** Counts the residents of each district in a list, and keeps nothing. A write, since it can outlast a read's timeout. */
+    public record CountResidents(ResidentFile list) implements Operation.Write<ResidentCount> {}
+
+    /** The usable lines by district, whose name is empty if the list has none, and the others by their flaw. */
+    public record ResidentCount(List<District> districts, List<LeftOut> leftOut) {}
+
+    /** A district in a list. */
+    public record District(String name, int residents) {}
+
+    /** Why a line gets no letter. */
+    public enum LineFlaw {
+        /** It has no name or no address. */
+        INCOMPLETE,
+        /** Name or address does not fit an envelope. */
+        TOO_LONG,
+        /** It equals an earlier line in every cell. */
+        REPEATED,
+        /** The workbook hides it. */
+        HIDDEN
+    }
+
+    /** The number of lines with a flaw, and the numbers of the first few. */
+    public record LeftOut(LineFlaw flaw, int count, List<Integer> firstLines) {}
+
+    /** Makes the residents of some districts the voters of a draft, in the place of earlier ones. Keeps no other line or column. */
+    public record ChooseVoters(String poll, ResidentFile list, @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts) implements Operation.Write<VoterRoll> {}
+
+    /** The voters of a poll in figures; empty before they are chosen, and after their names are erased. */
+    public record ShowVoterRoll(String poll) implements Operation.Read<Optional<VoterRoll>> {}
+
+    /** The first voters in whose name and address each word of a text begins a word. */
+    public record FindVoters(String poll, @MaxBytes(200) String text) implements Operation.Read<List<ListedVoter>> {}
+
+    /** A voter, and the number of that voter's letter, from 1. */
+    public record ListedVoter(int number, String name, String address) {}
+
+    /** Prepares the order that proposes a draft to the trustees, and sets the day on which its names are erased. */
+    public record ProposePoll(String poll) implements Operation.Write<Draft> {}
+
+    /** Prepares the order that withdraws a poll before voting begins. */
+    public record WithdrawPoll(String poll) implements Operation.Write<Draft> {}
+
+    /** How far a proposed poll is. It reads no personal data, so a page may repeat it. */
+    public record FollowPoll(String poll) implements Operation.Read<PollProgress> {}
+
+    /**
+     * Where a proposed poll stands.
+     *
+     * @param deadline of its phase, as stops have moved it
+     * @param hasCodes whether this server can print its letters
+     * @param codesDestroyed when the service destroyed the secret from which the codes follow
+     * @param namesKeptUntil from then on the holders erase the names
+     * @param namesErased the holders' receipt
+     */
+    public record PollProgress(
+            Terms terms,
+            Head head,
+            Instant now,
+            Instant deadline,
+            List<TrusteeProgress> trustees,
+            boolean hasCodes,
+            Optional<Instant> codesDestroyed,
+            Optional<Instant> namesKeptUntil,
+            Optional<ErasureReceipt> namesErased) {}
+
+    /** Whether an organisation has consented, and the steps that its trustee has taken in the latest attempt. */
+    public record TrusteeProgress(String organisation, boolean hasConsented, List<Poll.Step> steps) {}
+
+    /** The ledger's proof of {@link PollProgress#namesErased}. */
+    public record ProveVotersErased(String poll) implements Operation.Read<Blob> {}
+
+    /** Which letters have been printed, and by whom. */
+    public record ShowPollLetters(String poll) implements Operation.Read<PollLetterLog> {}
+
+    /**
+     * The printing of a poll's letters so far.
+     *
+     * @param maxPrints of one part
+     * @param reprints of single letters, the newest first
+     * @param maxReprints of all single letters together
+     */
+    public record PollLetterLog(List<LetterPart> parts, int maxPrints, List<Printed> reprints, int maxReprints) {}
+
+    /** A part, counted from 1, with the numbers of its first and last letter. */
+    public record LetterPart(int part, int first, int last, List<Printed> prints) {}
+
+    /** That an officer was given the codes of a part, or of one letter. */
+    public record Printed(int first, Staff officer, Instant at) {}
+
+    /** The letters of a part, with their codes. For an open poll. */
+    public record PrintPollLetters(String poll, int part) implements Operation.Write<List<PollLetter>> {}
+
+    /** A lost letter, with the same code as before. */
+    public record ReprintPollLetter(String poll, int number) implements Operation.Write<PollLetter> {}
+
+    /** What differs between the letters of a poll. */
+    public record PollLetter(ListedVoter voter, String code) {
+        /** Without name and code, which must not reach a log. */
+        @Override
+        public String toString() {
+            return "letter " + voter.number();
+        }
+    }
+}

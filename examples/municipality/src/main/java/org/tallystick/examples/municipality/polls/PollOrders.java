@@ -1,0 +1,122 @@
+package org.tallystick.examples.municipality.polls;
+
+import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
+
+/** What two officers decide: to propose a poll, and to withdraw it. */
+final class PollOrders {
+    /** More voters at one address are worth a look: a care home, or invented people. */
+    static final int MANY_AT_ONE_ADDRESS = 10;
+
+    final OrderKind proposing = Town.orderKind("propose-poll").notes(this::notesOnProposal);
+    final OrderKind withdrawing = Town.orderKind("withdraw-poll").notes(this::notesOnWithdrawal);
+
+    private final PollStore store;
+    private final Kit kit;
+    private final Supplier<List<String>> trustees;
+
+    PollOrders(PollStore store, Supplier<List<String>> trustees) {
+        this.store = store;
+        this.kit = store.kit();
+        this.trustees = trustees;
+    }
+
+    /** The proposals that are signed and have not ended, by their polls. */
+    Map<String, Hash> waiting() {
+        Map<String, Hash> orders = new HashMap<>();
+        for (Content order : kit.orders().open(proposing)) {
+            order.calls(Poll.Propose.class).forEach(call -> orders.put(call.terms().poll(), order.summary().order()));
+        }
+        return orders;
+    }
+
+    /** Refuses the operation once the draft waits for approval or is proposed. */
+    Version<PollDraft> changeableDraft(String poll) {
+        Version<PollDraft> draft = store.draft(poll);
+        require(!waiting().containsKey(poll), "PollWaits");
+        require(store.head(poll).isEmpty(), "PollIsFixed");
+        return draft;
+    }
+
+    /** Refuses the operation for a flaw that the contract would find only after two officers have signed. */
+    void checkOutline(String poll, PollOutline outline, int voters) {
+        Poll.CredentialList unmade = new Poll.CredentialList(voters, Hash.ZERO, Hash.ZERO);
+        try {
+            Poll.checkForm(outline.terms(poll, kit.organisation(), trustees.get(), unmade), kit.now());
+        } catch (ContractRevert revert) {
+            throw Operation.refusal("Poll" + ((Poll.FlawedTerms) revert.reason().orElseThrow()).flaw());
+        }
+    }
+
+    Draft propose(ProposePoll wish, WriteRequest request) {
+        String poll = wish.poll();
+        Version<PollDraft> draft = changeableDraft(poll);
+        Version<VoterRoll> roll = store.roll(poll).orElseThrow(() -> Operation.refusal("NoVoters"));
+        PollOutline outline = draft.value().outline();
+        checkOutline(poll, outline, roll.value().voters());
+        store.seeds().make(poll);
+        Poll.CredentialList credentials = store.codes(poll, roll).registrar().list();
+        Step step = Step.of(
+                kit.dossiers().whileCurrent(draft),
+                new Poll.Propose(outline.terms(poll, kit.organisation(), trustees.get(), credentials)),
+                new Adopt(new VersionId(new DossierId(kit.organisation(), roll.id()), roll.number()), roll.commitment()),
+                new KeepUntil(roll.commitment(), endOfNames(outline.closes())));
+        return request.prepare(proposing, step);
+    }
+
+    /** The ledger lets no term end within the call-off period, and a proposal can be approved until the poll's end. */
+    private Instant endOfNames(Instant closes) {
+        int callOffHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation()))).callOffHours();
+        return closes.plus(Duration.ofHours(callOffHours));
+    }
+
+    Draft withdraw(WithdrawPoll wish, WriteRequest request) {
+        Phase phase = store.proposedHead(wish.poll()).phase();
+        boolean awaitsFirstDay = phase == Phase.OPEN && kit.now().isBefore(store.terms(wish.poll()).opens());
+        require(phase.isPreparing() || awaitsFirstDay, "PollIsFixed");
+        return request.prepare(withdrawing, Step.of(new Poll.Withdraw(wish.poll())));
+    }
+
+    private List<Note> notesOnWithdrawal(Content order) {
+        return order.calls(Poll.Withdraw.class).stream()
+                .filter(call -> store.head(call.poll()).isPresent())
+                .map(call -> Note.of("polls.withdraws", "name", store.terms(call.poll()).name()))
+                .toList();
+    }
+
+    private List<Note> notesOnProposal(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (Poll.Propose call : order.calls(Poll.Propose.class)) {
+            Terms terms = call.terms();
+            if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
+                notes.add(Note.warning("polls.lowTurnout", "min", terms.minTurnout(), "usual", Poll.DEFAULT_MIN_TURNOUT));
+            }
+            if (!order.summary().state().hasEnded()) {
+                notes.addAll(notesOnRoll(terms, order));
+            }
+        }
+        return notes;
+    }
+
+    private static List<Note> notesOnRoll(Terms terms, Content order) {
+        Optional<Version<VoterRoll>> fitting = order.adoptions(VoterRoll.class).stream()
+                .map(Orders.Adoption::after)
+                .filter(roll -> roll.id().equals(PollStore.rollId(terms.poll())))
+                .filter(roll -> roll.value().voters() == terms.credentials().size())
+                .findFirst();
+        if (fitting.isEmpty()) {
+            return List.of(Note.warning("polls.noRoll", "codes", terms.credentials().size()));
+        }
+        VoterRoll roll = fitting.get().value();
+        List<Note> notes = new ArrayList<>(List.of(Note.of("polls.voters", "voters", roll.voters(), "addresses", roll.addresses())));
+        if (roll.mostAtOneAddress() > MANY_AT_ONE_ADDRESS) {
+            notes.add(Note.warning("polls.crowdedAddress", "voters", roll.mostAtOneAddress()));
+        }
+        if (roll.namesakes() > 0) {
+            notes.add(Note.warning("polls.namesakes", "voters", roll.namesakes()));
+        }
+        order.calls(KeepUntil.class).stream()
+                .filter(term -> term.commitment().equals(fitting.get().commitment()))
+                .forEach(term -> notes.add(Note.of("polls.namesUntil", "until", term.until())));
+        return notes;
+    }
+}

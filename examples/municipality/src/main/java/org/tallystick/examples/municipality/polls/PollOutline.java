@@ -1,0 +1,40 @@
+package org.tallystick.examples.municipality.polls;
+
+/**
+ * What an officer decides about a poll: its terms, without trustees and voters.
+ *
+ * @param options of all questions, in their order; costs and budgets are cents
+ */
+public record PollOutline(
+        @MaxBytes(200) String name,
+        @MaxBytes(2_000) String description,
+        @MaxItems(Poll.MAX_QUESTIONS) List<QuestionTerms> questions,
+        @MaxItems(Poll.MAX_OPTIONS) List<Option> options,
+        Instant opens,
+        Instant closes,
+        int minTurnout) {
+
+    static PollOutline of(Terms terms) {
+        return new PollOutline(terms.name(), terms.description(), terms.questions(), terms.options(), terms.opens(), terms.closes(), terms.minTurnout());
+    }
+
+    /** The same with each text on one line, and without invisible characters. */
+    PollOutline cleaned() {
+        List<QuestionTerms> asked = questions.stream()
+                .map(question -> new QuestionTerms(TypedText.clean(question.text()), question.min(), question.max(), question.blank(), question.budget()))
+                .toList();
+        List<Option> offered = options.stream()
+                .map(option -> new Option(option.question(), TypedText.clean(option.text()), option.cost()))
+                .toList();
+        return new PollOutline(TypedText.clean(name), TypedText.clean(description), asked, offered, opens, closes, minTurnout);
+    }
+
+    Terms terms(String poll, String organiser, List<String> trustees, Poll.CredentialList credentials) {
+        return new Terms(poll, organiser, name, description, questions, options, opens, closes, minTurnout, trustees, thresholdOf(trustees.size()), credentials);
+    }
+
+    /** More than two thirds, as 3 of 4 and 5 of 7, but never all: one lost seed must not end a poll. */
+    static int thresholdOf(int trustees) {
+        return Math.min(trustees - 1, 2 * trustees / 3 + 1);
+    }
+}

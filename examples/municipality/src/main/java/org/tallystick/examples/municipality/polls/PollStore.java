@@ -1,0 +1,85 @@
+package org.tallystick.examples.municipality.polls;
+
+import java.util.regex.Pattern;
+
+/** Finds what the organisation has of a poll: on the ledger, in dossiers, and on this server. Methods block. */
+record PollStore(Kit kit, CodeSeeds seeds) {
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
+
+    /** The dossier of a poll from its first draft on. It has no personal data. */
+    public record PollDraft(String poll, PollOutline outline, boolean isDropped) {
+        static final Kind<PollDraft> KIND = Kind.of(PollDraft.class).listed();
+    }
+
+    /** The service's word that it has destroyed a poll's seed. */
+    public record CodesDestroyed(String poll) {
+        static final Kind<CodesDestroyed> KIND = Kind.of(CodesDestroyed.class).listed();
+    }
+
+    static boolean isId(String poll) {
+        return ID.matcher(poll).matches();
+    }
+
+    /** The id of one of a poll's dossiers. */
+    static Hash idOf(String poll, String subject) {
+        require(isId(poll), "NotFound");
+        return Sha256.hash(Bytes.utf8("poll " + poll + " " + subject));
+    }
+
+    static Hash draftId(String poll) {
+        return idOf(poll, "draft");
+    }
+
+    static Hash rollId(String poll) {
+        return idOf(poll, "voters");
+    }
+
+    static Hash destructionId(String poll) {
+        return idOf(poll, "codes destroyed");
+    }
+
+    Version<PollDraft> draft(String poll) {
+        Version<PollDraft> draft = kit.dossiers().get(draftId(poll), PollDraft.class);
+        require(!draft.value().isDropped(), "NotFound");
+        return draft;
+    }
+
+    /** Empty unless this organisation has proposed the poll; another can take the id of a draft. */
+    Optional<Head> head(String poll) {
+        require(isId(poll), "NotFound");
+        return kit.query(new Poll.HeadOf(poll)).filter(found -> terms(poll).organiser().equals(kit.organisation()));
+    }
+
+    Head proposedHead(String poll) {
+        return head(poll).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    Terms terms(String poll) {
+        return kit.query(new Poll.TermsOf(poll));
+    }
+
+    /** The roll that an order has adopted, or else its draft. */
+    Optional<Version<VoterRoll>> roll(String poll) {
+        return kit.dossiers().find(rollId(poll), VoterRoll.class).or(() -> kit.dossiers().draftOf(rollId(poll), VoterRoll.class));
+    }
+
+    RollFile fileOf(Version<VoterRoll> roll) {
+        return RollFile.parse(kit.dossiers().file(roll));
+    }
+
+    /** The entry of the adopted roll in the register of attachments, also when it is erased. Reads no personal data. */
+    Optional<Registration> rollEntry(String poll) {
+        return kit.query(new StatusOf(new VersionId(new DossierId(kit.organisation(), rollId(poll)), 0)))
+                .flatMap(status -> kit.query(new EntryOf(status.stored().commitment())));
+    }
+
+    /** Refuses the operation with {@code NoPollCodes} without seed or roll. */
+    PollCodes codes(String poll) {
+        return roll(poll).map(roll -> codes(poll, roll)).orElseThrow(() -> Operation.refusal("NoPollCodes"));
+    }
+
+    PollCodes codes(String poll, Version<VoterRoll> roll) {
+        Hash seed = seeds.find(poll).orElseThrow(() -> Operation.refusal("NoPollCodes"));
+        return new PollCodes(poll, seed, fileOf(roll));
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.examples.municipality.polls;
+
+import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
+
+/** What the registrar does by itself: it puts the public credentials on the ledger, and destroys the seed when voting is over. */
+record PollUpkeep(PollStore store) {
+    /** Waits for the trustees' consent, since the rows stay for good. After a failure it goes on where the ledger is. */
+    void listCredentials(Clerk clerk) {
+        forEachSeed(poll -> store.head(poll)
+                .filter(head -> head.phase() == Phase.CEREMONY || head.phase() == Phase.KEYED)
+                .filter(head -> head.listed() < store.terms(poll).credentials().size())
+                .ifPresent(head -> store.codes(poll).registrar().calls().stream()
+                        .skip(head.listed() / Poll.BATCH_SIZE)
+                        .forEachOrdered(clerk::call)));
+    }
+
+    void destroySeeds(Clerk clerk) {
+        forEachSeed(poll -> {
+            if (!isNeeded(poll)) {
+                store.seeds().destroy(poll, () -> report(poll, clerk));
+            }
+        });
+    }
+
+    /** One poll's fault must not hold up the others. The first is thrown at the end, so that the node's health names it. */
+    private void forEachSeed(Consumer<String> work) {
+        List<RuntimeException> faults = new ArrayList<>();
+        for (String poll : store.seeds().polls()) {
+            try {
+                work.accept(poll);
+            } catch (RuntimeException e) {
+                faults.add(e);
+            }
+        }
+        if (!faults.isEmpty()) {
+            throw faults.get(0);
+        }
+    }
+
+    /** Without a poll, a seed is needed as long as an order could adopt the roll. */
+    private boolean isNeeded(String poll) {
+        return store.head(poll)
+                .map(head -> head.phase().isPreparing() || head.phase() == Phase.OPEN)
+                .orElseGet(() -> store.roll(poll).isPresent() || store.head(poll).isPresent()); // it may be proposed just now
+    }
+
+    private void report(String poll, Clerk clerk) {
+        Hash id = PollStore.destructionId(poll);
+        if (store.head(poll).isPresent() && store.kit().dossiers().find(id, CodesDestroyed.class).isEmpty()) {
+            clerk.file(Edit.create(id, new CodesDestroyed(poll)));
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package org.tallystick.examples.municipality.polls;
+
+import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
+
+/** Shows how far a proposed poll is: its trustees, its turnout, and the end of its list. */
+record PollWatch(PollStore store) {
+    PollProgress follow(String poll) {
+        Kit kit = store.kit();
+        Head head = store.proposedHead(poll);
+        Terms terms = store.terms(poll);
+        Optional<Registration> names = store.rollEntry(poll);
+        return new PollProgress(
+                terms,
+                head,
+                kit.now(),
+                kit.query(new Poll.DeadlineOf(poll, kit.now())),
+                trusteesOf(terms, head),
+                store.seeds().find(poll).isPresent(),
+                kit.dossiers().find(PollStore.destructionId(poll), CodesDestroyed.class).map(Version::at),
+                names.map(Registration::until),
+                names.flatMap(Registration::erasure).flatMap(order -> kit.query(new ReceiptOf(order))));
+    }
+
+    private List<TrusteeProgress> trusteesOf(Terms terms, Head head) {
+        List<String> consenting = store.kit().query(new Poll.SeatsOf(head.poll())).stream().map(Poll.Seat::organisation).toList();
+        Map<Integer, List<Poll.Step>> taken = new HashMap<>();
+        for (Poll.Step step : Poll.Step.values()) {
+            for (Poll.Message message : store.kit().query(new Poll.MessagesOf(head.poll(), head.attempt(), step))) {
+                taken.computeIfAbsent(message.trustee(), first -> new ArrayList<>()).add(step);
+            }
+        }
+        List<TrusteeProgress> trustees = new ArrayList<>();
+        for (String organisation : terms.trustees()) {
+            List<Poll.Step> steps = taken.getOrDefault(trustees.size() + 1, List.of());
+            trustees.add(new TrusteeProgress(organisation, consenting.contains(organisation), steps));
+        }
+        return trustees;
+    }
+
+    Blob proveErasure(String poll) {
+        long order = store.rollEntry(poll).flatMap(Registration::erasure).orElseThrow(() -> Operation.refusal("NotFound"));
+        return Blob.of(store.kit().ledger().prove(new ReceiptOf(order)).join().resultOrThrow().toBytes());
+    }
+}

@@ -1,0 +1,87 @@
+package org.tallystick.examples.municipality.polls;
+
+/** An uploaded list of residents, sorted into the lines that can get a letter and those that cannot. */
+final class ResidentList {
+    static final int MAX_DISTRICTS = 500;
+
+    private static final String NAME = "name";
+    private static final String ADDRESS = "address";
+    private static final String DISTRICT = "district";
+    private static final List<ListField> FIELDS = List.of(
+            ListField.name(),
+            ListField.address(),
+            ListField.of(DISTRICT, "wijk", "wijknaam", "district", "stadsdeel", "buurt", "buurtnaam", "neighbourhood").optional());
+
+    /** The most that {@link ListSheet} reads. */
+    private static final int MAX_LINES = 200_000;
+
+    private static final int MAX_TEXT = 150;
+    private static final int SHOWN_LINES = 10;
+
+    private record Resident(String name, String address, String district) {}
+
+    private final List<Resident> residents = new ArrayList<>();
+    private final Map<LineFlaw, List<Integer>> leftOut = new TreeMap<>();
+
+    private ResidentList(MappedLines list) {
+        Set<List<String>> seen = new HashSet<>();
+        ColumnMapping columns = list.mapping();
+        for (Line line : list.lines()) {
+            Resident resident = new Resident(
+                    TypedText.clean(columns.value(line, NAME)),
+                    TypedText.clean(columns.value(line, ADDRESS)),
+                    TypedText.clean(columns.value(line, DISTRICT)));
+            flawOf(line, resident, seen).ifPresentOrElse(
+                    flaw -> leftOut.computeIfAbsent(flaw, first -> new ArrayList<>()).add(line.number()),
+                    () -> residents.add(resident));
+        }
+    }
+
+    static ListLayout inspect(InspectResidents asked) throws IOException {
+        return ListFile.read(asked.file(), FIELDS).layout(asked.sheet());
+    }
+
+    static ResidentList read(ResidentFile upload) throws IOException {
+        return new ResidentList(ListFile.read(upload.file(), FIELDS).lines(upload.sheet(), upload.mapping(), MAX_LINES));
+    }
+
+    /** Father and son can share name and address, so only a line that equals another in every cell is repeated. */
+    private static Optional<LineFlaw> flawOf(Line line, Resident resident, Set<List<String>> seen) {
+        if (line.hidden()) {
+            return Optional.of(LineFlaw.HIDDEN);
+        } else if (resident.name().isEmpty() || resident.address().isEmpty()) {
+            return Optional.of(LineFlaw.INCOMPLETE);
+        } else if (Stream.of(resident.name(), resident.address(), resident.district()).anyMatch(text -> text.length() > MAX_TEXT)) {
+            return Optional.of(LineFlaw.TOO_LONG);
+        }
+        return seen.add(line.cells()) ? Optional.empty() : Optional.of(LineFlaw.REPEATED);
+    }
+
+    ResidentCount count() {
+        Map<String, Integer> districts = new TreeMap<>();
+        residents.forEach(resident -> districts.merge(resident.district(), 1, Integer::sum));
+        require(districts.size() <= MAX_DISTRICTS, "TooManyDistricts", "max", MAX_DISTRICTS);
+        return new ResidentCount(
+                districts.entrySet().stream().map(district -> new District(district.getKey(), district.getValue())).toList(),
+                leftOut.entrySet().stream().map(lines -> summaryOf(lines.getKey(), lines.getValue())).toList());
+    }
+
+    private static LeftOut summaryOf(LineFlaw flaw, List<Integer> lines) {
+        return new LeftOut(flaw, lines.size(), lines.stream().limit(SHOWN_LINES).toList());
+    }
+
+    /** The residents of some districts, numbered in the order of the list. */
+    List<ListedVoter> votersOf(Set<String> districts) {
+        List<ListedVoter> voters = new ArrayList<>();
+        Set<String> found = new HashSet<>();
+        for (Resident resident : residents) {
+            if (districts.contains(resident.district())) {
+                voters.add(new ListedVoter(voters.size() + 1, resident.name(), resident.address()));
+                found.add(resident.district());
+            }
+        }
+        require(!voters.isEmpty() && found.equals(districts), "NoVoters");
+        require(voters.size() <= Poll.MAX_CREDENTIALS, "TooManyVoters", "max", Poll.MAX_CREDENTIALS);
+        return voters;
+    }
+}

@@ -1,0 +1,52 @@
+package org.tallystick.examples.municipality.polls;
+
+import java.util.regex.Pattern;
+
+/**
+ * The file of a {@link VoterRoll}: a line with the salt, and for each voter a line with name, tab and address.
+ *
+ * @param salt random. The codes follow from it together with the poll's {@linkplain CodeSeeds seed}; neither tells anything alone
+ */
+record RollFile(Hash salt, List<ListedVoter> voters) {
+    static final int MAX_FOUND = 20;
+
+    private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    static RollFile parse(Bytes file) {
+        List<String> lines = new String(file.toArray(), StandardCharsets.UTF_8).lines().toList();
+        List<ListedVoter> voters = new ArrayList<>();
+        for (int number = 1; number < lines.size(); number++) {
+            String[] cells = lines.get(number).split("\t", 2);
+            voters.add(new ListedVoter(number, cells[0], cells[1]));
+        }
+        return new RollFile(Hash.fromHex(lines.get(0)), voters);
+    }
+
+    Bytes toBytes() {
+        StringBuilder text = new StringBuilder(salt.toHex()).append('\n');
+        voters.forEach(voter -> text.append(voter.name()).append('\t').append(voter.address()).append('\n'));
+        return Bytes.utf8(text.toString());
+    }
+
+    /** The first voters in whose name and address each word of a text begins a word. */
+    List<ListedVoter> find(String text) {
+        List<String> wanted = Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
+        return voters.stream()
+                .filter(voter -> wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
+                .limit(MAX_FOUND)
+                .toList();
+    }
+
+    /** In lower case, without accents, and with single spaces. */
+    static String wordsOf(String text) {
+        String bare = ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
+        return BETWEEN_WORDS.matcher(bare.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
+    }
+
+    /** Without salt and names, which must not reach a log. */
+    @Override
+    public String toString() {
+        return voters.size() + " voters";
+    }
+}
