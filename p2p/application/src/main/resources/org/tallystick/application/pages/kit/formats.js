@@ -96,11 +96,24 @@ export const formatIsoMoment = dateFormatter(ISO_LOCALE, { dateStyle: 'short', t
  * @returns {string} in ISO 8601
  */
 export function startOfDay(day, daysLater = 0) {
-  const midnight = Date.parse(day) + daysLater * DAY;
+  return whenClocksShow(Date.parse(day) + daysLater * DAY);
+}
+
+/**
+ * When the organisation's clocks show a time.
+ * @param {string} typed such as "2027-03-05T09:00", from a field of the type datetime-local
+ * @returns {string} in ISO 8601
+ */
+export function parseMoment(typed) {
+  return whenClocksShow(Date.parse(typed + 'Z'));
+}
+
+/** @param {number} shown a time on the clocks, read as if it were UTC */
+function whenClocksShow(shown) {
   /** @param {number} time */
   const offsetAt = (time) => Date.parse(`${formatIsoMoment(time).replace(' ', 'T')}Z`) - time;
-  const estimate = midnight - offsetAt(midnight); // an hour off if the clocks change in between
-  return new Date(midnight - offsetAt(estimate)).toISOString();
+  const estimate = shown - offsetAt(shown); // an hour off if the clocks change in between
+  return new Date(shown - offsetAt(estimate)).toISOString();
 }
 
 /**

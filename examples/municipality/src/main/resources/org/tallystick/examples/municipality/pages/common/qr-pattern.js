@@ -1,5 +1,5 @@
 // Computes a QR code in the browser (ISO/IEC 18004), so that a phone needs no connection for it and no server sees it.
-// It knows only what the town needs: four sizes for bytes, all sizes at level M for Base45, and one mask.
+// It knows only what the town needs: four sizes for bytes, all sizes at level M, and one mask.
 
 /**
  * @typedef {object} Version
@@ -195,6 +195,17 @@ export function qrPattern(text) {
   const bytes = [...new TextEncoder().encode(text)];
   const message = BYTE_MODE + [bytes.length, ...bytes].map((byte) => bitsOf(byte, 8)).join('');
   return smallestCode(BYTE_VERSIONS, () => message);
+}
+
+/**
+ * The smallest code at level M for any text, such as a long address on a letter.
+ * @param {string} text at most 2,331 bytes
+ * @returns {boolean[][]} as `qrPattern`
+ */
+export function sturdyQrPattern(text) {
+  const bytes = [...new TextEncoder().encode(text)];
+  const content = bytes.map((byte) => bitsOf(byte, 8)).join('');
+  return smallestCode(MEDIUM_VERSIONS, ({ number }) => BYTE_MODE + bitsOf(bytes.length, number < 10 ? 8 : 16) + content);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Draws QR codes without the server, which must not learn what they hold.
 import { svg } from '../kit/kit.js';
-import { alphanumericQrPattern, qrPattern } from './qr-pattern.js';
+import { alphanumericQrPattern, qrPattern, sturdyQrPattern } from './qr-pattern.js';
 import { t } from './texts.js';
 
 /** The light modules around a code. */
@@ -20,6 +20,14 @@ export function qrPicture(text) {
  */
 export function base45Picture(text) {
   return draw(alphanumericQrPattern(text));
+}
+
+/**
+ * @param {string} text of any length, for paper that gets folded
+ * @returns {SVGElement}
+ */
+export function sturdyPicture(text) {
+  return draw(sturdyQrPattern(text));
 }
 
 /** @param {boolean[][]} rows */

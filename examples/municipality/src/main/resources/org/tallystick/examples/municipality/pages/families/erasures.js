@@ -80,8 +80,11 @@ function receiptLine({ order, words }) {
   return [heading, row(words.map(confirmationBadge)), buttons({ label: t('erasures.download'), run: save })];
 }
 
-/** @param {Confirmation} confirmation */
-function confirmationBadge(confirmation) {
+/**
+ * @param {Confirmation} confirmation
+ * @returns {HTMLElement}
+ */
+export function confirmationBadge(confirmation) {
   const { tone, text } = verdictOn(confirmation);
   return tone === 'bad' ? note(tone, text) : badge(tone, text);
 }

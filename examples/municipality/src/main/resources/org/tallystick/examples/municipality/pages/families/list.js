@@ -3,9 +3,10 @@
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Layout } from '../lists/columns.js' */
 import { listSchemes } from '../common/town.js';
-import { buttons, card, el, explain, fileToBase64, fill, form, inputField, read, showStep } from '../kit/kit.js';
-import { columnsPart, sheetField } from '../lists/columns.js';
-import { schemeBoxes, tickedSchemes, writePatiently } from './parts.js';
+import { buttons, card, el, fill, form, showStep } from '../kit/kit.js';
+import { columnsPart } from '../lists/columns.js';
+import { listUpload, writePatiently } from '../lists/upload.js';
+import { schemeBoxes, tickedSchemes } from './parts.js';
 import { previewCard } from './preview.js';
 import { t } from './texts.js';
 import { earlierLists } from './undo.js';
@@ -34,45 +35,12 @@ const JOINABLE = ['name', 'secondParent', 'address', 'child'];
  */
 export async function drawList({ scheme }) {
   const schemes = await listSchemes();
-  const nextStep = el('div');
-  let latest = 0;
-
-  /**
-   * @param {Blob | undefined} list
-   * @param {number} [sheet]
-   */
-  async function inspect(list, sheet) {
-    const turn = ++latest;
-    fill(nextStep);
-    const step = list && (await columnsStep(list, sheet).catch(explain));
-    if (turn === latest) {
-      showStep(nextStep, step);
-    }
-  }
-
-  /**
-   * @param {Blob} list
-   * @param {number} [sheet]
-   */
-  async function columnsStep(list, sheet) {
-    const file = await fileToBase64(list);
-    /** @type {Layout} */
-    const layout = await read('InspectList', { file, sheet });
-    return checkStep(
-      file,
-      layout,
-      sheetField(layout, (chosen) => inspect(list, chosen)),
-      schemes,
-      scheme,
-    );
-  }
-
-  const field = inputField(t('list.file'), 'file', {
-    type: 'file',
-    accept: '.csv,.txt,.xlsx',
-    onchange: (/** @type {Event} */ { target }) => inspect(/** @type {HTMLInputElement} */ (target).files?.[0]),
+  const { field, tryExample, nextStep } = listUpload({
+    label: t('list.file'),
+    inspection: 'InspectList',
+    example: EXAMPLE_FILE,
+    step: (file, layout, sheetChoice) => checkStep(file, layout, sheetChoice, schemes, scheme),
   });
-  const tryExample = async () => inspect(await (await fetch(EXAMPLE_FILE)).blob());
   const example = el('a', { href: EXAMPLE_FILE, download: '' }, t('list.example'));
   return [
     card(

@@ -11,30 +11,8 @@ import {
   inputField,
   moneyField,
   parseCents,
-  write,
 } from '../kit/kit.js';
 import { t } from './texts.js';
-
-/** Each try lasts about a minute, and a signed write is valid for five. */
-const MAX_TRIES = 5;
-
-/**
- * A write that may take minutes. Sending it again joins the one that runs.
- * @param {string} operation
- * @param {object} fields
- * @returns {Promise<any>}
- */
-export async function writePatiently(operation, fields) {
-  for (let tries = 1; ; tries++) {
-    try {
-      return await write(operation, fields);
-    } catch (error) {
-      if (tries === MAX_TRIES || /** @type {{reason?: string}} */ (error).reason !== 'OutcomeUnknown') {
-        throw error;
-      }
-    }
-  }
-}
 
 /**
  * A part that is read from the server when the reader first opens it.

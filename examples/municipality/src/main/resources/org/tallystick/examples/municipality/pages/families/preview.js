@@ -18,7 +18,8 @@ import {
   redraw,
   waitsForColleague,
 } from '../kit/kit.js';
-import { titleOf, writePatiently } from './parts.js';
+import { writePatiently } from '../lists/upload.js';
+import { titleOf } from './parts.js';
 import { t } from './texts.js';
 
 /** @typedef {{line: number, clientNumber: string, name: string}} AboutLine */

@@ -21,7 +21,7 @@ import {
   waitsForColleague,
 } from '../kit/kit.js';
 import { stateBadge } from '../kit/oversight/parts.js';
-import { writePatiently } from './parts.js';
+import { writePatiently } from '../lists/upload.js';
 import { t } from './texts.js';
 
 /** @typedef {'SPENT' | 'RAISED' | 'CHANGED' | 'ENDED'} Hindrance */

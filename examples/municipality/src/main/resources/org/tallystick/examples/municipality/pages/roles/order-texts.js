@@ -23,3 +23,4 @@ import '../certificates/texts.js';
 import '../certificates/sentences.js';
 import '../schemes/sentences.js';
 import '../polls/texts.js';
+import '../polls/sentences.js';

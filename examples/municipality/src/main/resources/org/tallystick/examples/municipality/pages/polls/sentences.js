@@ -1,0 +1,38 @@
+// Shows an approver all that a proposal says, from the bytes of the call.
+/** @import { Terms } from './types.js' */
+import { disclosure, el, formatList, formatNumber, link, pathTo } from '../kit/kit.js';
+import { defineCallSentences } from '../kit/oversight.js';
+import { promises, promisesTitle } from '../vote/promises.js';
+import { town } from '../common/town.js';
+import { outlineText } from './parts.js';
+import { t } from './texts.js';
+
+/**
+ * @param {Terms} decoded whose numbers are strings
+ * @returns {Terms}
+ */
+function withNumbers(decoded) {
+  return {
+    ...decoded,
+    questions: decoded.questions.map((question) => ({ ...question, min: Number(question.min), max: Number(question.max) })),
+    options: decoded.options.map((option) => ({ ...option, question: Number(option.question) })),
+    minTurnout: Number(decoded.minTurnout),
+    threshold: Number(decoded.threshold),
+    credentials: { size: Number(decoded.credentials.size) },
+  };
+}
+
+/** @param {{terms: Terms}} call */
+function describeProposal(call) {
+  const terms = withNumbers(call.terms);
+  const trustees = t('proposal.trustees', { threshold: terms.threshold, names: formatList(terms.trustees) });
+  return el(
+    'div',
+    el('p', el('b', t('proposal.proposes', { name: terms.name }))),
+    outlineText(terms, [t('progress.voters'), formatNumber(terms.credentials.size)], [t('trustees.title'), trustees]),
+    town.subjects.includes('POLLS') && el('p', link(pathTo('polls/poll', { id: terms.poll }), t('proposal.look'))),
+    disclosure(promisesTitle(), promises(terms)),
+  );
+}
+
+defineCallSentences({ 'poll.Propose': describeProposal });

@@ -1,0 +1,41 @@
+// The answers of `PollOperations`. Amounts are cents; in the calls of an order all numbers are strings.
+/** @import { Receipt } from '../families/erasures.js' */
+
+/** @typedef {{text: string, min: number, max: number, blank: boolean, budget?: number}} Question */
+/** @typedef {{question: number, text: string, cost: number}} Option */
+
+/**
+ * @typedef {object} Outline
+ * @property {string} name
+ * @property {string} description
+ * @property {Question[]} questions
+ * @property {Option[]} options
+ * @property {string} opens
+ * @property {string} closes
+ * @property {number} minTurnout
+ */
+
+/** @typedef {Outline & {poll: string, trustees: string[], threshold: number, credentials: {size: number}}} Terms */
+/** @typedef {'PROPOSED' | 'CEREMONY' | 'KEYED' | 'OPEN' | 'CLOSED' | 'COUNTED' | 'VOID' | 'WITHDRAWN' | 'FAILED'} Phase */
+/** @typedef {{terms: string, phase: Phase, attempt: number, listed: number, turnout: number}} Head */
+/** @typedef {{poll: string, outline: Outline, order?: string, head?: Head}} PollView */
+/** @typedef {{organisation: string, hasConsented: boolean, steps: string[]}} Trustee */
+
+/**
+ * @typedef {object} Progress
+ * @property {Terms} terms
+ * @property {Head} head
+ * @property {string} now
+ * @property {string} deadline
+ * @property {Trustee[]} trustees
+ * @property {boolean} hasCodes
+ * @property {string} [codesDestroyed]
+ * @property {string} [namesKeptUntil]
+ * @property {Receipt} [namesErased]
+ */
+
+/** @typedef {{districts: string[], voters: number, addresses: number}} Roll */
+/** @typedef {{number: number, name: string, address: string}} Voter */
+/** @typedef {{voter: Voter, code: string}} Letter */
+
+export {};

@@ -1,0 +1,94 @@
+// Chooses who may vote: upload a list of residents, check its columns, and tick districts.
+/** @import { Child } from '../../parts.js' */
+/** @import { Layout } from '../lists/columns.js' */
+/** @import { PollView, Roll } from './types.js' */
+import { buttons, card, checkbox, el, ensure, fill, form, note, pathInRole, read, redraw, showStep } from '../kit/kit.js';
+import { columnsPart } from '../lists/columns.js';
+import { listUpload, writePatiently } from '../lists/upload.js';
+import { backToPoll } from './parts.js';
+import { t } from './texts.js';
+
+/**
+ * @typedef {object} ResidentCount
+ * @property {{name: string, residents: number}[]} districts
+ * @property {{flaw: 'INCOMPLETE' | 'TOO_LONG' | 'REPEATED' | 'HIDDEN', count: number, firstLines: number[]}[]} leftOut
+ */
+
+const EXAMPLE_FILE = 'polls/example.csv';
+
+/** As in `ResidentList`. */
+const FIELDS = /** @type {const} */ (['name', 'address', 'district']);
+
+/**
+ * @param {string} poll
+ * @param {object} list as `ResidentFile`
+ * @param {ResidentCount} count
+ */
+function districtsCard(poll, list, { districts, leftOut }) {
+  const remarks = leftOut.map(({ flaw, count, firstLines }) => {
+    const lines = firstLines.join(', ') + (count > firstLines.length ? ', …' : '');
+    return note('warn', t(`leftOut.${flaw}`), ' ', t('voters.leftOut', { count, lines }));
+  });
+  const boxes = districts.map(({ name, residents }, place) => {
+    const label = t('voters.district', { name: name || t('voters.noDistrict'), count: residents });
+    return checkbox(label, `district${place}`, { checked: districts.length === 1 });
+  });
+
+  /** @param {Record<string, string>} values */
+  async function run(values) {
+    const ticked = districts.filter((_, place) => `district${place}` in values).map(({ name }) => name);
+    ensure(ticked.length > 0, 'NoVoters');
+    /** @type {Roll} */
+    const roll = await writePatiently('ChooseVoters', { poll, list, districts: ticked });
+    await redraw(t('voters.chosen', { count: roll.voters }), pathInRole('poll', { id: poll }));
+    return null;
+  }
+  const choice = el('fieldset', el('legend', t('voters.districts')), boxes);
+  return card(t('voters.third'), remarks, form(choice, { label: t('voters.choose'), run }));
+}
+
+/**
+ * The count goes as soon as a column changes, so that the officer never sends what was not shown.
+ * @param {string} poll
+ * @param {string} file in Base64
+ * @param {Layout} layout
+ * @param {Child} sheetChoice
+ */
+function columnsStep(poll, file, layout, sheetChoice) {
+  const counted = el('div');
+  const columns = columnsPart(layout, FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: key !== 'district' })));
+  async function run() {
+    fill(counted);
+    const list = { file, sheet: layout.sheet, mapping: columns.mapping() };
+    const missing = layout.required.find((key) => !list.mapping.sources[key]?.length);
+    if (missing) {
+      return columns.complaintAbout(missing);
+    }
+    showStep(counted, districtsCard(poll, list, await writePatiently('CountResidents', { list })));
+    return null;
+  }
+  const check = form(columns.element, { label: t('voters.count'), run });
+  check.addEventListener('change', () => fill(counted));
+  return [card(t('voters.second'), sheetChoice, check), counted];
+}
+
+/**
+ * @param {Record<string, string>} parameters `id` of the draft
+ * @returns {Promise<Child>}
+ */
+export async function drawVoters({ id }) {
+  /** @type {PollView} */
+  const { outline } = await read('ShowPoll', { poll: id });
+  const { field, tryExample, nextStep } = listUpload({
+    label: t('voters.file'),
+    inspection: 'InspectResidents',
+    example: EXAMPLE_FILE,
+    step: (file, layout, sheetChoice) => columnsStep(id, file, layout, sheetChoice),
+  });
+  const example = el('a', { href: EXAMPLE_FILE, download: '' }, t('voters.example'));
+  return [
+    backToPoll(id, outline.name),
+    card(t('voters.first'), el('p', t('voters.explained'), ' ', example), field, buttons({ label: t('voters.tryExample'), run: tryExample })),
+    nextStep,
+  ];
+}
