@@ -89,8 +89,8 @@ record Founding(Cast cast, LocalCluster cluster) {
             settings.put("gateway.work-millis", "10000"); // all made-up people share one address
         }
         if (servesPolls) {
-            settings.put(Setting.TRUSTEE.key(), "true");
-            settings.put(Setting.RELAY.key(), "true");
+            settings.put("trustee", "true");
+            settings.put("relay", "true");
         }
         if (member.hasApplication()) {
             settings.putAll(ofApplication(member));
@@ -206,7 +206,7 @@ record Founding(Cast cast, LocalCluster cluster) {
             for (String name : relays.keySet()) {
                 List<String> others = new ArrayList<>(relays.values());
                 others.remove(relays.get(name));
-                MadeUpNode.set(homes.apply(name), Map.of(Setting.OTHER_RELAYS.key(), String.join(",", others)));
+                MadeUpNode.set(homes.apply(name), Map.of("other-relays", String.join(",", others)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the settings", e);

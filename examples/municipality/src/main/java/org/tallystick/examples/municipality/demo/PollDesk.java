@@ -144,6 +144,20 @@ public final class PollDesk {
         return town.cast().ids().stream().limit(Cast.VALIDATORS).map(town::uri).toList();
     }
 
+    /** A resident who votes over HTTP, and checks the proofs. */
+    public RelayVoter voter() {
+        return new RelayVoter(relays(), LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier));
+    }
+
+    /** Votes with a code: for each question the places of the chosen options, from 0, or none for blank. */
+    public Poll.Vote vote(String poll, String code, List<List<Integer>> choices) {
+        try {
+            return voter().vote(poll, code, choices);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Moves the town's clock to the end of a poll, which also ends every poll that closes earlier. Returns it counted or void. */
     public Head finish(String poll) {
         Duration left = Duration.between(town.now(), town.query(new Poll.DeadlineOf(poll, town.now())));

@@ -205,7 +205,10 @@ export function qrPattern(text) {
 export function sturdyQrPattern(text) {
   const bytes = [...new TextEncoder().encode(text)];
   const content = bytes.map((byte) => bitsOf(byte, 8)).join('');
-  return smallestCode(MEDIUM_VERSIONS, ({ number }) => BYTE_MODE + bitsOf(bytes.length, number < 10 ? 8 : 16) + content);
+  return smallestCode(
+    MEDIUM_VERSIONS,
+    ({ number }) => BYTE_MODE + bitsOf(bytes.length, number < 10 ? 8 : 16) + content,
+  );
 }
 
 /**

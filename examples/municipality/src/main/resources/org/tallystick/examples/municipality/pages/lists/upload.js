@@ -71,7 +71,11 @@ export function listUpload({ label, inspection, example, step }) {
     const file = await fileToBase64(await packed(list));
     /** @type {Layout} */
     const layout = await read(inspection, { file, sheet });
-    return step(file, layout, sheetField(layout, (chosen) => inspect(list, chosen)));
+    return step(
+      file,
+      layout,
+      sheetField(layout, (chosen) => inspect(list, chosen)),
+    );
   }
 
   const field = inputField(label, 'file', {

@@ -3,7 +3,25 @@
 /** @import { TypedQuestion } from './typed-questions.js' */
 /** @import { Outline } from './types.js' */
 import { LedgerError } from '../../tallystick.js';
-import { card, checkbox, el, find, form, formatIsoDay, formatIsoMoment, inputField, moneyField, parseCents, parseMoment, pathInRole, read, row, startOfDay, redraw, write } from '../kit/kit.js';
+import {
+  card,
+  checkbox,
+  el,
+  find,
+  form,
+  formatIsoDay,
+  formatIsoMoment,
+  inputField,
+  moneyField,
+  parseCents,
+  parseMoment,
+  pathInRole,
+  read,
+  row,
+  startOfDay,
+  redraw,
+  write,
+} from '../kit/kit.js';
 import { t } from './texts.js';
 import { readQuestions, typedQuestions } from './typed-questions.js';
 
@@ -33,7 +51,9 @@ function usualDates() {
  * @param {string} moment
  */
 function momentField(label, name, moment) {
-  const value = formatIsoMoment(moment).replace(' ', 'T').replace(/:\d\d$/, '');
+  const value = formatIsoMoment(moment)
+    .replace(' ', 'T')
+    .replace(/:\d\d$/, '');
   return inputField(label, name, { type: 'datetime-local', value });
 }
 
@@ -44,6 +64,7 @@ function momentField(label, name, moment) {
  */
 function questionFields({ text, answers, min, max, blank, budget }, key, remove) {
   const count = { type: 'number', max: MAX_OPTIONS };
+  /** @type {HTMLElement} */
   const fieldset = el(
     'fieldset.poll-fields',
     { 'data-key': key },
@@ -56,7 +77,10 @@ function questionFields({ text, answers, min, max, blank, budget }, key, remove)
       inputField(t('editor.max'), `max${key}`, { ...count, min: 1, value: max }),
     ),
     checkbox(t('editor.blank'), `blank${key}`, { checked: blank }),
-    moneyField([t('editor.budget'), el('small', t('editor.budgetHelp'))], `budget${key}`, { value: budget, required: false }),
+    moneyField([t('editor.budget'), el('small', t('editor.budgetHelp'))], `budget${key}`, {
+      value: budget,
+      required: false,
+    }),
     row(el('button', { type: 'button', onclick: () => remove(fieldset) }, t('editor.remove'))),
   );
   return fieldset;
@@ -95,7 +119,9 @@ function questionList(first) {
   /** @param {Record<string, string>} values */
   const typed = (values) =>
     fieldsets().map(({ dataset: { key } }) => {
-      const [text, answers, min, max, budget] = ['text', 'answers', 'min', 'max', 'budget'].map((name) => values[name + key]);
+      const [text, answers, min, max, budget] = ['text', 'answers', 'min', 'max', 'budget'].map(
+        (name) => values[name + key],
+      );
       return { text, answers, min, max, budget, blank: `blank${key}` in values };
     });
   first.forEach(add);
@@ -107,7 +133,7 @@ function questionList(first) {
  * @param {Record<string, string | number>} values
  */
 function refusal(reason, values) {
-  return Object.assign(new LedgerError(reason), { values });
+  return new LedgerError(reason, reason, { values });
 }
 
 /**
@@ -175,7 +201,11 @@ export async function drawEditor({ id, copy }) {
     inputField(t('editor.name'), 'name', { value: before?.name, maxlength: MAX_BYTES.name }),
     el('label', t('editor.description'), el('textarea', description, before?.description)),
     questions.element,
-    el('div.poll-pair', momentField(t('outline.opens'), 'opens', opens), momentField(t('outline.closes'), 'closes', closes)),
+    el(
+      'div.poll-pair',
+      momentField(t('outline.opens'), 'opens', opens),
+      momentField(t('outline.closes'), 'closes', closes),
+    ),
     inputField([t('outline.minTurnout'), el('small', t('editor.minTurnoutHelp'))], 'minTurnout', turnout),
   ];
   return card(null, form(fields, { label: t('editor.save'), run: save }));

@@ -32,7 +32,9 @@ export default {
   'editor.max': 'A voter chooses at most',
   'editor.blank': 'A blank vote is allowed',
   'editor.budget': 'Budget in euros (optional)',
-  'editor.budgetHelp': 'The answers with the most votes then win, as far as the budget allows. Write the cost after each answer: ' + 'Playground; 25000',
+  'editor.budgetHelp':
+    'The answers with the most votes then win, as far as the budget allows. Write the cost after each answer: ' +
+    'Playground; 25000',
   'editor.add': 'Add a question',
   'editor.remove': 'Remove this question',
   'editor.minTurnoutHelp': 'With fewer votes nothing is counted, since the result could show what a person chose.',
@@ -51,7 +53,9 @@ export default {
 
   'voters.title': 'Who may vote',
   'voters.first': '1. Choose a list of residents',
-  'voters.explained': 'Take one line for each resident who may vote, with name, address and district. Only the names and addresses of ' + 'the districts that you tick are kept. Save a list of more than 50,000 lines as CSV.',
+  'voters.explained':
+    'Take one line for each resident who may vote, with name, address and district. Only the names and addresses of ' +
+    'the districts that you tick are kept. Save a list of more than 50,000 lines as CSV.',
   'voters.file': 'List (CSV or xlsx)',
   'voters.example': 'Download an example.',
   'voters.tryExample': 'Try the example',
@@ -88,7 +92,9 @@ export default {
   'poll.otherVoters': 'Choose other voters',
   'poll.voters': 'Voters: {voters:number}. Addresses: {addresses:number}.',
   'poll.lookUp': 'Look up a voter',
-  'poll.thenFixed': 'A colleague approves the poll, and then each key holder consents. From the approval on, questions, dates and ' + 'voters cannot be changed. For a large list this step takes up to a minute.',
+  'poll.thenFixed':
+    'A colleague approves the poll, and then each key holder consents. From the approval on, questions, dates and ' +
+    'voters cannot be changed. For a large list this step takes up to a minute.',
   'poll.understood': 'I have read what this poll cannot promise',
   'poll.propose': 'Ask for approval',
   'poll.waits': 'This poll waits for a colleague’s approval.',
@@ -129,40 +135,54 @@ export default {
   'trustee.hasKey': 'Has made its part of the key',
   'trustee.decrypted': 'Has opened the totals',
   'forget.title': 'Destruction of the list',
-  'forget.codesKept': 'The server destroys the codes by itself when voting ends. After that no code can be tied to a name, except by ' + 'a printed letter.',
-  'forget.codesAbsent': 'This server does not have the codes. If an earlier server had them, its disk must be destroyed.',
-  'forget.codesDestroyed': 'The server destroyed the codes on {at:moment}. Shred all letters that were not sent or came back.',
+  'forget.codesKept':
+    'The server destroys the codes by itself when voting ends. After that no code can be tied to a name, except by ' +
+    'a printed letter.',
+  'forget.codesAbsent':
+    'This server does not have the codes. If an earlier server had them, its disk must be destroyed.',
+  'forget.codesDestroyed':
+    'The server destroyed the codes on {at:moment}. Shred all letters that were not sent or came back.',
   'forget.namesKept': 'Names and addresses are erased on {until:moment}, with a receipt.',
   'forget.namesErased': 'The erasure of names and addresses was ordered on {at:moment}.',
   'forget.receipt': 'Download the receipt',
   'withdraw.title': 'Withdraw this poll',
-  'withdraw.help': 'This is possible until voting begins, and a colleague must approve it by then. All letters stop working.',
+  'withdraw.help':
+    'This is possible until voting begins, and a colleague must approve it by then. All letters stop working.',
   'withdraw.sure': 'I want to withdraw this poll for good',
   'withdraw.run': 'Withdraw',
 
   'letters.title': 'Letters',
   'letters.all': 'Letters for all voters',
-  'letters.lead': 'Parts printed: {done} of {parts}. Each letter is a vote, so print with a colleague present. A part can be ' + 'printed {max} times, and your name is recorded each time.',
+  'letters.lead':
+    'Parts printed: {done} of {parts}. Each letter is a vote, so print with a colleague present. A part can be ' +
+    'printed {max} times, and your name is recorded each time.',
   'letters.part': 'Letters {first:number} to {last:number}',
   'letters.print': 'Print part {part}',
   'letters.printAgain': 'Print part {part} again',
   'letters.printedBy': 'Printed by {who}',
   'letters.printNow': 'Print these letters now, and do not save them as a file. Shred misprints: their codes work.',
   'lost.title': 'A lost letter',
-  'lost.lead': 'The new letter has the same code, so the old one keeps working, and the first vote counts. Post it to the ' + 'address on the list, or check the voter’s identity document.',
+  'lost.lead':
+    'The new letter has the same code, so the old one keeps working, and the first vote counts. Post it to the ' +
+    'address on the list, or check the voter’s identity document.',
   'lost.print': 'Print letter {number} again',
   'lost.count': 'Printed again: {used} of at most {max:number}',
   'lost.line': 'Letter {number}: {who}',
   'sheet.subject': 'Your vote: {name}',
   'sheet.greeting': 'Dear {name},',
-  'sheet.intro': '{town} would like to know what you think. With this letter you can vote once, on a phone or a computer. You ' + 'need no account.',
+  'sheet.intro':
+    '{town} would like to know what you think. With this letter you can vote once, on a phone or a computer. You ' +
+    'need no account.',
   'sheet.scan': 'Scan this with the camera of your phone.',
   'sheet.type': 'Or go to {address} and type this code. Capitals and small letters differ.',
-  'sheet.help': 'Do you need help, or does the page say that your code is used though you have not voted? Tell us: {help}.',
+  'sheet.help':
+    'Do you need help, or does the page say that your code is used though you have not voted? Tell us: {help}.',
   'advice.keep': 'Keep the code to yourself. Any person who has it can vote in your place.',
   'advice.once': 'Your first vote is final. Vote where no other person is watching.',
   'advice.check': 'Scan the code again later to see that your vote was counted. Then tear up this letter.',
-  'advice.limits': 'Your device locks your vote, and only the totals are opened. We know your code until voting ends, and then ' + 'destroy our list. The page says what we can and cannot promise.',
+  'advice.limits':
+    'Your device locks your vote, and only the totals are opened. We know your code until voting ends, and then ' +
+    'destroy our list. The page says what we can and cannot promise.',
 
   'reason.NoCost': '“{line}” has no cost. Write it as: Playground; 25000',
   'reason.TooManyAnswers': 'A poll has at most {max} answers, in all its questions together.',
@@ -179,18 +199,25 @@ export default {
   'reason.PollWaits': 'This poll waits for approval. To change it, reject that order first.',
   'reason.PollIsFixed': 'This poll is fixed, and can no longer be changed.',
   'reason.PollNotOpen': 'Letters can be printed once the key holders are ready, and until voting ends.',
-  'reason.NoPollCodes': 'This server does not have the codes of this poll, so it cannot register or print them. Letters that were sent ' + 'keep working. If none were sent, withdraw the poll and copy it to a new draft.',
+  'reason.NoPollCodes':
+    'This server does not have the codes of this poll, so it cannot register or print them. Letters that were sent ' +
+    'keep working. If none were sent, withdraw the poll and copy it to a new draft.',
   'reason.NoVoters': 'No voters are chosen. Choose a list, and tick at least one district.',
   'reason.TooManyVoters': 'A poll has at most {max:number} voters.',
   'reason.TooManyDistricts': 'The list has more than {max} districts. Is the right column chosen?',
   'reason.PartPrintedTooOften': 'This part has been printed {max} times. That is the limit.',
   'reason.LetterPrintedTooOften': 'This letter has been replaced {max} times. That is the limit.',
   'reason.NoReprintsLeft': '{max:number} letters of this poll have been replaced. That is the limit.',
-  'note.polls.voters': 'Voters: {voters:number}. Addresses: {addresses:number}. Only you can check that this fits the residents: each ' + 'code is a vote.',
-  'note.polls.namesUntil': 'The codes are destroyed when voting ends. Names and addresses are erased on {until:moment}.',
-  'note.polls.lowTurnout': 'The minimum number of votes is {min}, less than the usual {usual}. The result could show what a person chose.',
+  'note.polls.voters':
+    'Voters: {voters:number}. Addresses: {addresses:number}. Only you can check that this fits the residents: each ' +
+    'code is a vote.',
+  'note.polls.namesUntil':
+    'The codes are destroyed when voting ends. Names and addresses are erased on {until:moment}.',
+  'note.polls.lowTurnout':
+    'The minimum number of votes is {min}, less than the usual {usual}. The result could show what a person chose.',
   'note.polls.crowdedAddress': 'One address has {voters:number} voters. Check that they exist.',
-  'note.polls.namesakes': 'Voters with the name and address of another voter: {voters:number}. Each gets a letter of their own.',
+  'note.polls.namesakes':
+    'Voters with the name and address of another voter: {voters:number}. Each gets a letter of their own.',
   'note.polls.noRoll': 'This order has no list of voters that fits its {codes:number} codes. Do not approve it.',
   'note.polls.withdraws': 'This ends the poll “{name}” for good. Its letters stop working.',
   'orderKind.propose-poll': 'Hold a poll',

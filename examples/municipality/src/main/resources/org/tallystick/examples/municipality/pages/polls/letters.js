@@ -1,7 +1,19 @@
 // Prints the letters of an open poll, in parts, and a lost one again.
 /** @import { Child } from '../../parts.js' */
 /** @import { Letter, Progress, Terms, Voter } from './types.js' */
-import { buttons, card, disclosure, el, find, formatMoment, lines, note, read, showForPrinting, write } from '../kit/kit.js';
+import {
+  buttons,
+  card,
+  disclosure,
+  el,
+  find,
+  formatMoment,
+  lines,
+  note,
+  read,
+  showForPrinting,
+  write,
+} from '../kit/kit.js';
 import { languageField } from '../letters/printing.js';
 import { backToPoll, voterSearch } from './parts.js';
 import { pollSheet } from './sheet.js';
@@ -33,7 +45,11 @@ function partsCard(poll, { parts, maxPrints }, show) {
     ];
   });
   const done = parts.filter(({ prints }) => prints.length > 0).length;
-  return card(t('letters.all'), el('p', t('letters.lead', { done, parts: parts.length, max: maxPrints })), lines(items));
+  return card(
+    t('letters.all'),
+    el('p', t('letters.lead', { done, parts: parts.length, max: maxPrints })),
+    lines(items),
+  );
 }
 
 /**
@@ -44,7 +60,10 @@ function partsCard(poll, { parts, maxPrints }, show) {
 function lostCard(poll, { reprints, maxReprints }, show) {
   /** @param {Voter} voter */
   const reprinting = ({ number }) =>
-    buttons({ label: t('lost.print', { number }), run: async () => show([await write('ReprintPollLetter', { poll, number })]) });
+    buttons({
+      label: t('lost.print', { number }),
+      run: async () => show([await write('ReprintPollLetter', { poll, number })]),
+    });
   const earlier = reprints.map((printed) => t('lost.line', { number: printed.first, who: byWhom(printed) }));
   return card(
     t('lost.title'),

@@ -32,7 +32,9 @@ export default {
   'editor.max': 'Een stemmer kiest er hoogstens',
   'editor.blank': 'Blanco stemmen mag',
   'editor.budget': 'Budget in euro’s (niet verplicht)',
-  'editor.budgetHelp': 'De antwoorden met de meeste stemmen winnen dan, zover het budget reikt. Zet de kosten achter elk antwoord: ' + 'Speeltuin; 25000',
+  'editor.budgetHelp':
+    'De antwoorden met de meeste stemmen winnen dan, zover het budget reikt. Zet de kosten achter elk antwoord: ' +
+    'Speeltuin; 25000',
   'editor.add': 'Vraag toevoegen',
   'editor.remove': 'Deze vraag verwijderen',
   'editor.minTurnoutHelp': 'Bij minder stemmen wordt niets geteld, want de uitslag kan dan verraden wat iemand koos.',
@@ -51,7 +53,9 @@ export default {
 
   'voters.title': 'Wie mag stemmen',
   'voters.first': '1. Kies een lijst van inwoners',
-  'voters.explained': 'Neem één regel per inwoner die mag stemmen, met naam, adres en wijk. Alleen de namen en adressen van de wijken ' + 'die u aanvinkt worden bewaard. Sla een lijst van meer dan 50.000 regels op als CSV.',
+  'voters.explained':
+    'Neem één regel per inwoner die mag stemmen, met naam, adres en wijk. Alleen de namen en adressen van de wijken ' +
+    'die u aanvinkt worden bewaard. Sla een lijst van meer dan 50.000 regels op als CSV.',
   'voters.file': 'Lijst (CSV of xlsx)',
   'voters.example': 'Download een voorbeeld.',
   'voters.tryExample': 'Probeer het voorbeeld',
@@ -88,7 +92,9 @@ export default {
   'poll.otherVoters': 'Kies andere stemmers',
   'poll.voters': 'Stemmers: {voters:number}. Adressen: {addresses:number}.',
   'poll.lookUp': 'Zoek een stemmer op',
-  'poll.thenFixed': 'Een collega keurt de peiling goed, en daarna stemt elke sleutelhouder in. Vanaf de goedkeuring zijn vragen, ' + 'data en stemmers niet meer te wijzigen. Bij een grote lijst duurt deze stap tot een minuut.',
+  'poll.thenFixed':
+    'Een collega keurt de peiling goed, en daarna stemt elke sleutelhouder in. Vanaf de goedkeuring zijn vragen, ' +
+    'data en stemmers niet meer te wijzigen. Bij een grote lijst duurt deze stap tot een minuut.',
   'poll.understood': 'Ik heb gelezen wat deze peiling niet kan beloven',
   'poll.propose': 'Vraag goedkeuring',
   'poll.waits': 'Deze peiling wacht op goedkeuring door een collega.',
@@ -105,11 +111,13 @@ export default {
   'state.CEREMONY': 'Alle sleutelhouders stemmen in. Hun servers maken nu samen de sleutel; u hoeft niets te doen.',
   'state.KEYED': 'De sleutel is gemaakt. De sleutelhouders controleren de lijst van codes; u hoeft niets te doen.',
   'state.OPEN': 'Inwoners kunnen stemmen tot {deadline:moment}. Aan deze peiling is niets meer te wijzigen.',
-  'state.CLOSED': 'Het stemmen is voorbij. De uitslag verschijnt als {threshold} sleutelhouders de totalen hebben geopend.',
+  'state.CLOSED':
+    'Het stemmen is voorbij. De uitslag verschijnt als {threshold} sleutelhouders de totalen hebben geopend.',
   'state.COUNTED': 'De uitslag is openbaar, en iedereen kan die controleren.',
   'state.VOID': 'Er waren minder dan {least:number} stemmen. Ze blijven op slot, en er is geen uitslag.',
   'state.WITHDRAWN': 'De peiling is ingetrokken voordat het stemmen begon.',
-  'state.FAILED': 'De sleutelhouders hebben niet op tijd een sleutel gemaakt of de totalen geopend. Er is geen uitslag.',
+  'state.FAILED':
+    'De sleutelhouders hebben niet op tijd een sleutel gemaakt of de totalen geopend. Er is geen uitslag.',
   'progress.notYet': 'De peiling staat klaar, en u kunt de brieven afdrukken. Stemmen kan vanaf {opens:moment}.',
   'progress.votes': 'Stemmen',
   'progress.voters': 'Stemgerechtigden',
@@ -121,7 +129,8 @@ export default {
   'trustees.title': 'Sleutelhouders',
   'trustees.lead': 'Er zijn {threshold} van deze {count} organisaties nodig om de totalen te openen.',
   'trustees.how': 'Vraag elke organisatie de peiling op de eigen server te lezen, met:',
-  'trustees.attempt': 'Dit is poging {attempt} voor de sleutel. Eerder zweeg een sleutelhouder, of stuurde die iets verkeerds.',
+  'trustees.attempt':
+    'Dit is poging {attempt} voor de sleutel. Eerder zweeg een sleutelhouder, of stuurde die iets verkeerds.',
   'trustees.listed': 'Codes aangemeld, zonder namen: {listed:number} van {size:number}.',
   'trustee.asked': 'Heeft nog niet ingestemd',
   'trustee.consented': 'Heeft ingestemd',
@@ -129,40 +138,58 @@ export default {
   'trustee.hasKey': 'Heeft een deel van de sleutel gemaakt',
   'trustee.decrypted': 'Heeft de totalen geopend',
   'forget.title': 'Vernietiging van de lijst',
-  'forget.codesKept': 'De server vernietigt de codes zelf zodra het stemmen eindigt. Daarna is geen code meer aan een naam te ' + 'koppelen, behalve met een afgedrukte brief.',
-  'forget.codesAbsent': 'Deze server heeft de codes niet. Had een eerdere server ze, dan moet de schijf daarvan worden vernietigd.',
-  'forget.codesDestroyed': 'De server heeft de codes vernietigd op {at:moment}. Versnipper alle brieven die niet zijn verstuurd of ' + 'terugkwamen.',
+  'forget.codesKept':
+    'De server vernietigt de codes zelf zodra het stemmen eindigt. Daarna is geen code meer aan een naam te ' +
+    'koppelen, behalve met een afgedrukte brief.',
+  'forget.codesAbsent':
+    'Deze server heeft de codes niet. Had een eerdere server ze, dan moet de schijf daarvan worden vernietigd.',
+  'forget.codesDestroyed':
+    'De server heeft de codes vernietigd op {at:moment}. Versnipper alle brieven die niet zijn verstuurd of ' +
+    'terugkwamen.',
   'forget.namesKept': 'Namen en adressen worden gewist op {until:moment}, met een bewijs.',
   'forget.namesErased': 'Op {at:moment} is opdracht gegeven de namen en adressen te wissen.',
   'forget.receipt': 'Download het bewijs',
   'withdraw.title': 'Deze peiling intrekken',
-  'withdraw.help': 'Dit kan tot het stemmen begint, en een collega moet het vóór die tijd goedkeuren. Alle brieven worden ' + 'ongeldig.',
+  'withdraw.help':
+    'Dit kan tot het stemmen begint, en een collega moet het vóór die tijd goedkeuren. Alle brieven worden ' +
+    'ongeldig.',
   'withdraw.sure': 'Ik wil deze peiling definitief intrekken',
   'withdraw.run': 'Intrekken',
 
   'letters.title': 'Brieven',
   'letters.all': 'Brieven voor alle stemmers',
-  'letters.lead': 'Delen afgedrukt: {done} van {parts}. Elke brief is een stem, dus druk af met een collega erbij. Een deel kan ' + '{max} keer worden afgedrukt, en uw naam wordt elke keer vastgelegd.',
+  'letters.lead':
+    'Delen afgedrukt: {done} van {parts}. Elke brief is een stem, dus druk af met een collega erbij. Een deel kan ' +
+    '{max} keer worden afgedrukt, en uw naam wordt elke keer vastgelegd.',
   'letters.part': 'Brief {first:number} tot en met {last:number}',
   'letters.print': 'Druk deel {part} af',
   'letters.printAgain': 'Druk deel {part} opnieuw af',
   'letters.printedBy': 'Afgedrukt door {who}',
-  'letters.printNow': 'Druk deze brieven nu af, en sla ze niet op als bestand. Versnipper misdrukken: hun codes werken.',
+  'letters.printNow':
+    'Druk deze brieven nu af, en sla ze niet op als bestand. Versnipper misdrukken: hun codes werken.',
   'lost.title': 'Een brief is kwijt',
-  'lost.lead': 'De nieuwe brief heeft dezelfde code. De oude blijft dus werken, en de eerste stem telt. Stuur de brief naar ' + 'het adres op de lijst, of controleer het identiteitsbewijs van de stemmer.',
+  'lost.lead':
+    'De nieuwe brief heeft dezelfde code. De oude blijft dus werken, en de eerste stem telt. Stuur de brief naar ' +
+    'het adres op de lijst, of controleer het identiteitsbewijs van de stemmer.',
   'lost.print': 'Druk brief {number} opnieuw af',
   'lost.count': 'Opnieuw afgedrukt: {used} van hoogstens {max:number}',
   'lost.line': 'Brief {number}: {who}',
   'sheet.subject': 'Uw stem: {name}',
   'sheet.greeting': 'Beste {name},',
-  'sheet.intro': '{town} wil graag weten wat u vindt. Met deze brief kunt u één keer stemmen, op een telefoon of computer. U ' + 'hebt geen account nodig.',
+  'sheet.intro':
+    '{town} wil graag weten wat u vindt. Met deze brief kunt u één keer stemmen, op een telefoon of computer. U ' +
+    'hebt geen account nodig.',
   'sheet.scan': 'Scan dit met de camera van uw telefoon.',
   'sheet.type': 'Of ga naar {address} en typ deze code. Let op hoofdletters en kleine letters.',
-  'sheet.help': 'Hebt u hulp nodig, of zegt de pagina dat uw code is gebruikt terwijl u niet hebt gestemd? Laat het ons weten: ' + '{help}.',
+  'sheet.help':
+    'Hebt u hulp nodig, of zegt de pagina dat uw code is gebruikt terwijl u niet hebt gestemd? Laat het ons weten: ' +
+    '{help}.',
   'advice.keep': 'Houd de code voor uzelf. Wie de code heeft, kan in uw plaats stemmen.',
   'advice.once': 'Uw eerste stem is definitief. Stem op een plek waar niemand meekijkt.',
   'advice.check': 'Scan de code later opnieuw om te zien dat uw stem is geteld. Verscheur daarna deze brief.',
-  'advice.limits': 'Uw apparaat zet uw stem op slot, en alleen de totalen worden geopend. Wij kennen uw code tot het stemmen ' + 'eindigt, en vernietigen dan onze lijst. Op de pagina staat wat we wel en niet kunnen beloven.',
+  'advice.limits':
+    'Uw apparaat zet uw stem op slot, en alleen de totalen worden geopend. Wij kennen uw code tot het stemmen ' +
+    'eindigt, en vernietigen dan onze lijst. Op de pagina staat wat we wel en niet kunnen beloven.',
 
   'reason.NoCost': 'Bij ‘{line}’ staan geen kosten. Schrijf het zo: Speeltuin; 25000',
   'reason.TooManyAnswers': 'Een peiling heeft hoogstens {max} antwoorden, in alle vragen samen.',
@@ -170,7 +197,8 @@ export default {
   'reason.PollID': 'Dit concept heeft geen geldig kenmerk. Maak een nieuw concept.',
   'reason.PollTEXT': 'De titel, een vraag of een antwoord is leeg.',
   'reason.PollOPTIONS': 'Elke vraag heeft antwoorden nodig, en geen daarvan dubbel.',
-  'reason.PollLIMITS': '‘Minstens’ is meer dan ‘hoogstens’, of een vraag heeft minder antwoorden dan een stemmer mag kiezen.',
+  'reason.PollLIMITS':
+    '‘Minstens’ is meer dan ‘hoogstens’, of een vraag heeft minder antwoorden dan een stemmer mag kiezen.',
   'reason.PollBUDGET': 'Een budget moet boven nul zijn, en geen antwoord mag meer kosten dan het budget.',
   'reason.PollDATES': 'Het stemmen moet eindigen na het begin, in de toekomst, en binnen een jaar.',
   'reason.PollTURNOUT': 'Het minimum aantal stemmen moet minstens 1 zijn, en niet meer dan het aantal stemmers.',
@@ -179,19 +207,30 @@ export default {
   'reason.PollWaits': 'Deze peiling wacht op goedkeuring. Wijs die opdracht eerst af om de peiling te wijzigen.',
   'reason.PollIsFixed': 'Deze peiling ligt vast, en is niet meer te wijzigen.',
   'reason.PollNotOpen': 'Brieven afdrukken kan zodra de sleutelhouders klaar zijn, en tot het stemmen eindigt.',
-  'reason.NoPollCodes': 'Deze server heeft de codes van deze peiling niet, en kan ze dus niet aanmelden of afdrukken. Verstuurde ' + 'brieven blijven werken. Is er nog niets verstuurd, trek de peiling dan in en kopieer die naar een nieuw ' + 'concept.',
+  'reason.NoPollCodes':
+    'Deze server heeft de codes van deze peiling niet, en kan ze dus niet aanmelden of afdrukken. Verstuurde ' +
+    'brieven blijven werken. Is er nog niets verstuurd, trek de peiling dan in en kopieer die naar een nieuw ' +
+    'concept.',
   'reason.NoVoters': 'Er zijn geen stemmers gekozen. Kies een lijst, en vink minstens één wijk aan.',
   'reason.TooManyVoters': 'Een peiling heeft hoogstens {max:number} stemmers.',
   'reason.TooManyDistricts': 'De lijst heeft meer dan {max} wijken. Is de juiste kolom gekozen?',
   'reason.PartPrintedTooOften': 'Dit deel is al {max} keer afgedrukt. Vaker kan niet.',
   'reason.LetterPrintedTooOften': 'Deze brief is al {max} keer vervangen. Vaker kan niet.',
   'reason.NoReprintsLeft': 'Van deze peiling zijn al {max:number} brieven vervangen. Meer kan niet.',
-  'note.polls.voters': 'Stemmers: {voters:number}. Adressen: {addresses:number}. Alleen u kunt nagaan of dit bij de inwoners past: ' + 'elke code is een stem.',
-  'note.polls.namesUntil': 'De codes worden vernietigd zodra het stemmen eindigt. Namen en adressen worden gewist op {until:moment}.',
-  'note.polls.lowTurnout': 'Het minimum aantal stemmen is {min}, minder dan de gebruikelijke {usual}. De uitslag kan verraden wat iemand ' + 'koos.',
+  'note.polls.voters':
+    'Stemmers: {voters:number}. Adressen: {addresses:number}. Alleen u kunt nagaan of dit bij de inwoners past: ' +
+    'elke code is een stem.',
+  'note.polls.namesUntil':
+    'De codes worden vernietigd zodra het stemmen eindigt. Namen en adressen worden gewist op {until:moment}.',
+  'note.polls.lowTurnout':
+    'Het minimum aantal stemmen is {min}, minder dan de gebruikelijke {usual}. De uitslag kan verraden wat iemand ' +
+    'koos.',
   'note.polls.crowdedAddress': 'Op één adres staan {voters:number} stemmers. Controleer of zij bestaan.',
-  'note.polls.namesakes': 'Stemmers met dezelfde naam en hetzelfde adres als een ander: {voters:number}. Ieder krijgt een eigen brief.',
-  'note.polls.noRoll': 'Bij deze opdracht hoort geen lijst van stemmers die past bij de {codes:number} codes. Keur de opdracht niet ' + 'goed.',
+  'note.polls.namesakes':
+    'Stemmers met dezelfde naam en hetzelfde adres als een ander: {voters:number}. Ieder krijgt een eigen brief.',
+  'note.polls.noRoll':
+    'Bij deze opdracht hoort geen lijst van stemmers die past bij de {codes:number} codes. Keur de opdracht niet ' +
+    'goed.',
   'note.polls.withdraws': 'Dit beëindigt de peiling ‘{name}’ definitief. De brieven worden ongeldig.',
   'orderKind.propose-poll': 'Peiling houden',
   'orderKind.withdraw-poll': 'Peiling intrekken',

@@ -1,7 +1,20 @@
 // What the screens of this folder share.
 /** @import { Child } from '../../parts.js' */
 /** @import { Outline, Phase, PollView, Voter } from './types.js' */
-import { badge, el, facts, form, formatMoment, formatMoney, formatNumber, inputField, lines, link, pathInRole, read } from '../kit/kit.js';
+import {
+  badge,
+  el,
+  facts,
+  form,
+  formatMoment,
+  formatMoney,
+  formatNumber,
+  inputField,
+  lines,
+  link,
+  pathInRole,
+  read,
+} from '../kit/kit.js';
 import { questionsOf, ruleOf } from '../vote/ballot-form.js';
 import { t } from './texts.js';
 
@@ -42,7 +55,12 @@ export function outlineText(outline, ...further) {
     const { answers, blank, budget, costs } = question;
     const rules = [ruleOf(question), blank && t('outline.blank'), budget && t('outline.budget', { budget })];
     const items = answers.map((answer, place) => el('li', answer, costs && ` (${formatMoney(costs[place])})`));
-    return el('div.poll-question', el('b', question.question), el('small', rules.filter(Boolean).join(' ')), el('ol', items));
+    return el(
+      'div.poll-question',
+      el('b', question.question),
+      el('small', rules.filter(Boolean).join(' ')),
+      el('ol', items),
+    );
   });
   return [
     outline.description && el('p', outline.description),
@@ -70,5 +88,8 @@ export function voterSearch(poll, actionFor = () => null) {
     const items = voters.map((voter) => [el('b', voter.name), el('small', voter.address), actionFor(voter)]);
     return [lines(items, t('search.none')), voters.length === MAX_FOUND && el('p.soft', t('search.more'))];
   }
-  return form(inputField(t('search.label'), 'search', { type: 'search', maxlength: 60 }), { label: t('search.run'), run });
+  return form(inputField(t('search.label'), 'search', { type: 'search', maxlength: 60 }), {
+    label: t('search.run'),
+    run,
+  });
 }

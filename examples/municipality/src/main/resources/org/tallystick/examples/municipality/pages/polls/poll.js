@@ -1,7 +1,23 @@
 // One poll: the steps from a draft to its approval, or else its progress.
 /** @import { Child } from '../../parts.js' */
 /** @import { PollView, Roll } from './types.js' */
-import { card, confirmation, disclosure, el, form, formatList, link, linkButton, note, pathInRole, read, redraw, row, saveAndRedraw, spread } from '../kit/kit.js';
+import {
+  card,
+  confirmation,
+  disclosure,
+  el,
+  form,
+  formatList,
+  link,
+  linkButton,
+  note,
+  pathInRole,
+  read,
+  redraw,
+  row,
+  saveAndRedraw,
+  spread,
+} from '../kit/kit.js';
 import { writePatiently } from '../lists/upload.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { outlineText, phaseBadge, voterSearch } from './parts.js';
@@ -29,12 +45,20 @@ function questionsCard(view) {
 function votersCard({ poll: id, order }, roll) {
   const path = pathInRole('voters', { id });
   if (!roll) {
-    return card(t('voters.title'), el('p', t('poll.noVoters')), row(linkButton(path, t('poll.chooseVoters'), { primary: true })));
+    return card(
+      t('voters.title'),
+      el('p', t('poll.noVoters')),
+      row(linkButton(path, t('poll.chooseVoters'), { primary: true })),
+    );
   }
   const { voters, addresses, districts } = roll;
   return card(
     t('voters.title'),
-    el('p', el('b', t('poll.voters', { voters, addresses })), districts.length > 0 && el('small', formatList(districts))),
+    el(
+      'p',
+      el('b', t('poll.voters', { voters, addresses })),
+      districts.length > 0 && el('small', formatList(districts)),
+    ),
     disclosure(t('poll.lookUp'), voterSearch(id)),
     !order && row(linkButton(path, t('poll.otherVoters'))),
   );
@@ -57,7 +81,10 @@ function approvalCard(poll) {
 /** @param {string} poll */
 function dropping(poll) {
   const run = () => saveAndRedraw('DropPollDraft', { poll }, t('poll.dropped'), pathInRole(''));
-  return disclosure(t('poll.dropTitle'), el('div.danger', form(el('p', t('poll.dropHelp')), { label: t('poll.drop'), run })));
+  return disclosure(
+    t('poll.dropTitle'),
+    el('div.danger', form(el('p', t('poll.dropHelp')), { label: t('poll.drop'), run })),
+  );
 }
 
 /**

@@ -2,7 +2,29 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Progress, Trustee } from './types.js' */
 import { confirmationBadge } from '../families/erasures.js';
-import { badge, buttons, card, confirmation, disclosure, download, el, form, formatNumber, fromBase64, keyFigures, lines, linkButton, live, note, pathInRole, pathTo, read, row, saveAndRedraw, spread } from '../kit/kit.js';
+import {
+  badge,
+  buttons,
+  card,
+  confirmation,
+  disclosure,
+  download,
+  el,
+  form,
+  formatNumber,
+  fromBase64,
+  keyFigures,
+  lines,
+  linkButton,
+  live,
+  note,
+  pathInRole,
+  pathTo,
+  read,
+  row,
+  saveAndRedraw,
+  spread,
+} from '../kit/kit.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { outlineText, phaseBadge } from './parts.js';
 import { t } from './texts.js';
@@ -40,7 +62,8 @@ function stateCard(progress) {
     WITH_TURNOUT.includes(head.phase) && [turnoutFigures(progress), el('p.soft', t('progress.noNames'))],
     row(
       head.phase === 'OPEN' && linkButton(pathInRole('letters', { id }), t('letters.title'), { primary: true }),
-      WITH_TURNOUT.includes(head.phase) && linkButton(pathTo('results/poll', { id }), t('progress.publicPage'), { primary: head.phase === 'COUNTED' }),
+      WITH_TURNOUT.includes(head.phase) &&
+        linkButton(pathTo('results/poll', { id }), t('progress.publicPage'), { primary: head.phase === 'COUNTED' }),
     ),
   );
 }
@@ -68,13 +91,16 @@ function trusteesCard({ terms, head, trustees }) {
     lines(trustees.map((trustee) => spread(trustee.organisation, trusteeBadge(trustee)))),
     head.phase === 'PROPOSED' && el('p', t('trustees.how'), ' ', command),
     isPreparing && head.attempt > 1 && note('warn', t('trustees.attempt', { attempt: head.attempt })),
-    isPreparing && head.attempt > 0 && el('p', t('trustees.listed', { listed: head.listed, size: terms.credentials.size })),
+    isPreparing &&
+      head.attempt > 0 &&
+      el('p', t('trustees.listed', { listed: head.listed, size: terms.credentials.size })),
   );
 }
 
 /** @param {Progress} progress */
 function listCard({ terms, hasCodes, codesDestroyed, namesKeptUntil, namesErased }) {
-  const save = async () => download(`${terms.poll}-erasure.proof`, fromBase64(await read('ProveVotersErased', { poll: terms.poll })));
+  const save = async () =>
+    download(`${terms.poll}-erasure.proof`, fromBase64(await read('ProveVotersErased', { poll: terms.poll })));
   const codes = hasCodes ? t('forget.codesKept') : t('forget.codesAbsent');
   const names = namesErased
     ? [
@@ -83,7 +109,11 @@ function listCard({ terms, hasCodes, codesDestroyed, namesKeptUntil, namesErased
         buttons({ label: t('forget.receipt'), run: save }),
       ]
     : namesKeptUntil && el('p', t('forget.namesKept', { until: namesKeptUntil }));
-  return card(t('forget.title'), codesDestroyed ? note('good', t('forget.codesDestroyed', { at: codesDestroyed })) : el('p', codes), names);
+  return card(
+    t('forget.title'),
+    codesDestroyed ? note('good', t('forget.codesDestroyed', { at: codesDestroyed })) : el('p', codes),
+    names,
+  );
 }
 
 /** @param {string} poll */
@@ -110,7 +140,10 @@ export async function drawProgress(poll) {
     card(
       t('progress.terms'),
       outlineText(first.terms),
-      row(linkButton(pathInRole('sample', { id: poll }), t('poll.sample')), linkButton(pathInRole('draft', { copy: poll }), t('progress.copy'))),
+      row(
+        linkButton(pathInRole('sample', { id: poll }), t('poll.sample')),
+        linkButton(pathInRole('draft', { copy: poll }), t('progress.copy')),
+      ),
       disclosure(promisesTitle(), promises(first.terms)),
       canWithdraw && withdrawal(poll),
     ),

@@ -14,7 +14,11 @@ import { t } from './texts.js';
 function withNumbers(decoded) {
   return {
     ...decoded,
-    questions: decoded.questions.map((question) => ({ ...question, min: Number(question.min), max: Number(question.max) })),
+    questions: decoded.questions.map((question) => ({
+      ...question,
+      min: Number(question.min),
+      max: Number(question.max),
+    })),
     options: decoded.options.map((option) => ({ ...option, question: Number(option.question) })),
     minTurnout: Number(decoded.minTurnout),
     threshold: Number(decoded.threshold),

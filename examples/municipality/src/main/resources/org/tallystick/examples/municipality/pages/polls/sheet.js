@@ -44,7 +44,10 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
     el('p', say('sheet.greeting', { name: voter.name })),
     el('p', say('sheet.intro', { town: town.name })),
     box,
-    el('ul', ADVICE.map((key) => el('li', say(`advice.${key}`)))),
+    el(
+      'ul',
+      ADVICE.map((key) => el('li', say(`advice.${key}`))),
+    ),
     town.help && el('p', say('sheet.help', { help: town.help })),
   );
 }

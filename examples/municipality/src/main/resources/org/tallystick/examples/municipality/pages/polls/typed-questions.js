@@ -24,7 +24,14 @@ export function typedQuestions({ questions, options }) {
   return questions.map(({ text, min, max, blank, budget }, place) => {
     const own = options.filter(({ question }) => question === place);
     const answers = own.map((option) => (budget ? `${option.text}; ${typedEuros(option.cost)}` : option.text));
-    return { text, answers: answers.join('\n'), min: String(min), max: String(max), blank, budget: budget ? typedEuros(budget) : '' };
+    return {
+      text,
+      answers: answers.join('\n'),
+      min: String(min),
+      max: String(max),
+      blank,
+      budget: budget ? typedEuros(budget) : '',
+    };
   });
 }
 
@@ -39,8 +46,17 @@ export function readQuestions(typed, centsOf) {
   /** @type {Option[]} */
   const options = [];
   for (const [question, { text, answers, min, max, blank, budget }] of typed.entries()) {
-    questions.push({ text, min: Number(min), max: Number(max), blank, budget: budget ? centsOf(budget, budget) : undefined });
-    for (const line of answers.split('\n').map((answer) => answer.trim()).filter(Boolean)) {
+    questions.push({
+      text,
+      min: Number(min),
+      max: Number(max),
+      blank,
+      budget: budget ? centsOf(budget, budget) : undefined,
+    });
+    for (const line of answers
+      .split('\n')
+      .map((answer) => answer.trim())
+      .filter(Boolean)) {
       const [, answer = line, euros = ''] = (budget && /^(.*?)\s*[;\t]\s*€?\s*([^;\t]*)$/.exec(line)) || [];
       options.push({ question, text: answer, cost: budget ? centsOf(euros, line) : 0 });
     }

@@ -2,7 +2,20 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Layout } from '../lists/columns.js' */
 /** @import { PollView, Roll } from './types.js' */
-import { buttons, card, checkbox, el, ensure, fill, form, note, pathInRole, read, redraw, showStep } from '../kit/kit.js';
+import {
+  buttons,
+  card,
+  checkbox,
+  el,
+  ensure,
+  fill,
+  form,
+  note,
+  pathInRole,
+  read,
+  redraw,
+  showStep,
+} from '../kit/kit.js';
 import { columnsPart } from '../lists/columns.js';
 import { listUpload, writePatiently } from '../lists/upload.js';
 import { backToPoll } from './parts.js';
@@ -56,7 +69,10 @@ function districtsCard(poll, list, { districts, leftOut }) {
  */
 function columnsStep(poll, file, layout, sheetChoice) {
   const counted = el('div');
-  const columns = columnsPart(layout, FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: key !== 'district' })));
+  const columns = columnsPart(
+    layout,
+    FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: key !== 'district' })),
+  );
   async function run() {
     fill(counted);
     const list = { file, sheet: layout.sheet, mapping: columns.mapping() };
@@ -88,7 +104,12 @@ export async function drawVoters({ id }) {
   const example = el('a', { href: EXAMPLE_FILE, download: '' }, t('voters.example'));
   return [
     backToPoll(id, outline.name),
-    card(t('voters.first'), el('p', t('voters.explained'), ' ', example), field, buttons({ label: t('voters.tryExample'), run: tryExample })),
+    card(
+      t('voters.first'),
+      el('p', t('voters.explained'), ' ', example),
+      field,
+      buttons({ label: t('voters.tryExample'), run: tryExample }),
+    ),
     nextStep,
   ];
 }
