@@ -1,11 +1,14 @@
 package org.tallystick.examples.municipality;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.tallystick.application.Operation;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.lists.ColumnMapping;

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Access;
 import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
+import org.tallystick.application.Staff;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /**
  * What the parts for agreements, care, papers and polls share: the organisation that runs this node. It holds no state. Safe for use by several

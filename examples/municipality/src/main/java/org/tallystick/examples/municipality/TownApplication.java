@@ -22,6 +22,7 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.notary.Notary;
+import org.tallystick.contracts.poll.Poll;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.agreements.AgreementsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
@@ -138,7 +139,8 @@ public final class TownApplication extends Application {
                 new Agreement(),
                 new Certificates(),
                 new Notary(),
-                new Anchors());
+                new Anchors(),
+                new Poll());
     }
 
     @Override
@@ -148,7 +150,7 @@ public final class TownApplication extends Application {
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,
-PollsPart.OPTIONS,
+                        PollsPart.OPTIONS,
                         StaffSignIn.OPTIONS)
                 .flatMap(List::stream)
                 .toList();

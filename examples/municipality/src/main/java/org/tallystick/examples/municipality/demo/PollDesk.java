@@ -1,11 +1,47 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
+import org.tallystick.ballot.RelayVoter;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
+import org.tallystick.examples.municipality.polls.PollOutline;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.LightClient;
+
 /** Takes polls through the town's own operations, as its officers and the trustees' governors do. Methods block. */
 public final class PollDesk {
     /** The one district of {@link #residents}. */
     public static final String DISTRICT = "Oosterpark";
 
-    private static final List<String> SURNAMES = List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smit", "Pinas");
+    private static final List<String> SURNAMES =
+            List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smit", "Pinas");
 
     /** Three residents share a house. */
     private static final int HOUSEHOLD = 3;
@@ -18,7 +54,14 @@ public final class PollDesk {
      * @param budget cents, if winners are wanted
      * @param costs cents for each option; empty without a budget
      */
-    public record Asked(String text, List<String> options, int min, int max, boolean blank, Optional<Long> budget, List<Long> costs) {
+    public record Asked(
+            String text,
+            List<String> options,
+            int min,
+            int max,
+            boolean blank,
+            Optional<Long> budget,
+            List<Long> costs) {
         /** Exactly one of the options, or blank. */
         public static Asked oneOf(String text, String... options) {
             return new Asked(text, List.of(options), 1, 1, true, Optional.empty(), List.of());
@@ -49,10 +92,17 @@ public final class PollDesk {
         List<Option> options = new ArrayList<>();
         for (Asked question : asked) {
             for (int place = 0; place < question.options().size(); place++) {
-                Amount cost = question.costs().isEmpty() ? Amount.ZERO : Amount.of(question.costs().get(place));
+                Amount cost = question.costs().isEmpty()
+                        ? Amount.ZERO
+                        : Amount.of(question.costs().get(place));
                 options.add(new Option(questions.size(), question.options().get(place), cost));
             }
-            questions.add(new QuestionTerms(question.text(), question.min(), question.max(), question.blank(), question.budget().map(Amount::of)));
+            questions.add(new QuestionTerms(
+                    question.text(),
+                    question.min(),
+                    question.max(),
+                    question.blank(),
+                    question.budget().map(Amount::of)));
         }
         Instant now = town.now().truncatedTo(ChronoUnit.SECONDS);
         return new PollOutline(name, description, questions, options, now, now.plus(open), minTurnout);
@@ -67,7 +117,8 @@ public final class PollDesk {
     public static ResidentFile residents(int count) {
         StringBuilder csv = new StringBuilder("Naam;Adres;Wijk\n");
         for (int number = 1; number <= count; number++) {
-            csv.append("%s;Lindelaan %s, 9999 LL Kerfstede;%s\n".formatted(nameOf(number), number / HOUSEHOLD + 1, DISTRICT));
+            csv.append("%s;Lindelaan %s, 9999 LL Kerfstede;%s\n"
+                    .formatted(nameOf(number), number / HOUSEHOLD + 1, DISTRICT));
         }
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
@@ -96,13 +147,15 @@ public final class PollDesk {
 
     /** The governor of each trustee's organisation consents, as {@code tallystick trustee} lets a real one. */
     public void consent(String poll) {
-        town.query(new Poll.TermsOf(poll)).trustees().parallelStream().forEach(organisation -> consent(poll, organisation));
+        town.query(new Poll.TermsOf(poll)).trustees().parallelStream()
+                .forEach(organisation -> consent(poll, organisation));
     }
 
     /** The same for one organisation. */
     public void consent(String poll, String organisation) {
         PrivateKey governor = town.governorKey(organisation);
-        Poll.Consent consent = new Poll.Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
+        Poll.Consent consent =
+                new Poll.Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
         town.ledger().account(governor).call(consent).join().resultOrThrow();
     }
 
@@ -117,7 +170,9 @@ public final class PollDesk {
      * @throws IllegalStateException if the poll ends otherwise
      */
     public Head await(String poll, Phase phase) {
-        Patience.await("the phase " + phase, () -> head(poll).phase() == phase || head(poll).phase().isOver());
+        Patience.await(
+                "the phase " + phase,
+                () -> head(poll).phase() == phase || head(poll).phase().isOver());
         Head head = head(poll);
         if (head.phase() != phase) {
             throw new IllegalStateException("the poll is " + head.phase() + ", not " + phase);
@@ -136,7 +191,8 @@ public final class PollDesk {
 
     /** What the QR code of a letter holds. */
     public String address(String poll, String code) {
-        return town.uri() + "/app/vote.html#poll=" + poll + "&chain=" + town.ledger().chainId().toHex() + "&code=" + code;
+        return town.uri() + "/app/vote.html#poll=" + poll + "&chain="
+                + town.ledger().chainId().toHex() + "&code=" + code;
     }
 
     /** The gateways that relay, the town's first. */

@@ -1,5 +1,17 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Secrets;
+import org.tallystick.model.Hash;
+
 /**
  * The random seed of each poll's codes, in a file that only the node's user can read. It is no dossier, since dossiers have a second
  * holder, and that organisation must not be able to vote for others. Safe for use by several threads.

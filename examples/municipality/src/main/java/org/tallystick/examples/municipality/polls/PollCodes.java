@@ -1,5 +1,14 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.util.List;
+import java.util.stream.IntStream;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
 /** The letters of one poll. Each code follows from the seed, the roll's salt and the letter's number, so none is stored. */
 final class PollCodes {
     private final String poll;
@@ -19,7 +28,9 @@ final class PollCodes {
 
     /** Computes all public credentials, which takes seconds for a large poll. */
     Registrar registrar() {
-        return Registrar.of(poll, IntStream.rangeClosed(1, voters.size()).mapToObj(this::code).toList());
+        return Registrar.of(
+                poll,
+                IntStream.rangeClosed(1, voters.size()).mapToObj(this::code).toList());
     }
 
     private String code(int number) {

@@ -1,13 +1,39 @@
 package org.tallystick.examples.municipality.polls;
 
+import static org.tallystick.application.Operation.require;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Secrets;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.examples.municipality.polls.PollOperations.PollPage;
+import org.tallystick.examples.municipality.polls.PollOperations.PollView;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** What one officer does alone: the questions and the voters of a poll that is not proposed yet. */
 record PollDrafts(PollStore store, PollOrders orders) {
     private static final int PAGE = 50;
 
     PollPage list(ListPolls asked) {
-        Dossiers.Page<PollDraft> page = store.kit().dossiers().newest(PollDraft.class, asked.before().orElse(0L), PAGE);
+        Dossiers.Page<PollDraft> page =
+                store.kit().dossiers().newest(PollDraft.class, asked.before().orElse(0L), PAGE);
         Map<String, Hash> waiting = orders.waiting();
         List<PollView> polls = page.versions().stream()
                 .map(Version::value)
@@ -34,7 +60,8 @@ record PollDrafts(PollStore store, PollOrders orders) {
         Optional<Version<PollDraft>> before = wish.poll().map(orders::changeableDraft);
         PollDraft draft = new PollDraft(poll, wish.outline().cleaned(), false);
         orders.checkOutline(poll, draft.outline(), Poll.MAX_CREDENTIALS);
-        clerk.file(before.map(version -> version.revise(draft)).orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
+        clerk.file(before.map(version -> version.revise(draft))
+                .orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
         return poll;
     }
 
@@ -52,10 +79,13 @@ record PollDrafts(PollStore store, PollOrders orders) {
         require(file.size() <= Dossiers.MAX_FILE_BYTES, "ListTOO_LARGE");
         store.roll(wish.poll()).ifPresent(clerk::discard); // an order that is not signed yet could still adopt it
         VoterRoll roll = VoterRoll.of(wish.poll(), districts, voters);
-        return clerk.draft(Edit.create(PollStore.rollId(wish.poll()), roll).withFile(file)).value();
+        return clerk.draft(Edit.create(PollStore.rollId(wish.poll()), roll).withFile(file))
+                .value();
     }
 
     List<ListedVoter> find(FindVoters asked) {
-        return store.roll(asked.poll()).map(roll -> store.fileOf(roll).find(asked.text())).orElse(List.of());
+        return store.roll(asked.poll())
+                .map(roll -> store.fileOf(roll).find(asked.text()))
+                .orElse(List.of());
     }
 }

@@ -1,5 +1,22 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Staff;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.examples.municipality.ListFile.ListLayout;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
 /** The officers' operations on polls, and their answers. {@code docs/polls.md} has the steps. None says who has voted. */
 public final class PollOperations {
     private PollOperations() {}
@@ -64,7 +81,10 @@ public final class PollOperations {
     public record LeftOut(LineFlaw flaw, int count, List<Integer> firstLines) {}
 
     /** Makes the residents of some districts the voters of a draft, in the place of earlier ones. Keeps no other line or column. */
-    public record ChooseVoters(String poll, ResidentFile list, @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts) implements Operation.Write<VoterRoll> {}
+    public record ChooseVoters(
+            String poll,
+            ResidentFile list,
+            @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts) implements Operation.Write<VoterRoll> {}
 
     /** The voters of a poll in figures; empty before they are chosen, and after their names are erased. */
     public record ShowVoterRoll(String poll) implements Operation.Read<Optional<VoterRoll>> {}

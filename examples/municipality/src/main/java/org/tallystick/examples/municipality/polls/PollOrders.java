@@ -1,6 +1,40 @@
 package org.tallystick.examples.municipality.polls;
 
+import static org.tallystick.application.Operation.require;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
+import org.tallystick.model.Hash;
 
 /** What two officers decide: to propose a poll, and to withdraw it. */
 final class PollOrders {
@@ -24,7 +58,9 @@ final class PollOrders {
     Map<String, Hash> waiting() {
         Map<String, Hash> orders = new HashMap<>();
         for (Content order : kit.orders().open(proposing)) {
-            order.calls(Poll.Propose.class).forEach(call -> orders.put(call.terms().poll(), order.summary().order()));
+            order.calls(Poll.Propose.class)
+                    .forEach(call ->
+                            orders.put(call.terms().poll(), order.summary().order()));
         }
         return orders;
     }
@@ -58,20 +94,23 @@ final class PollOrders {
         Step step = Step.of(
                 kit.dossiers().whileCurrent(draft),
                 new Poll.Propose(outline.terms(poll, kit.organisation(), trustees.get(), credentials)),
-                new Adopt(new VersionId(new DossierId(kit.organisation(), roll.id()), roll.number()), roll.commitment()),
+                new Adopt(
+                        new VersionId(new DossierId(kit.organisation(), roll.id()), roll.number()), roll.commitment()),
                 new KeepUntil(roll.commitment(), endOfNames(outline.closes())));
         return request.prepare(proposing, step);
     }
 
     /** The ledger lets no term end within the call-off period, and a proposal can be approved until the poll's end. */
     private Instant endOfNames(Instant closes) {
-        int callOffHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation()))).callOffHours();
+        int callOffHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation())))
+                .callOffHours();
         return closes.plus(Duration.ofHours(callOffHours));
     }
 
     Draft withdraw(WithdrawPoll wish, WriteRequest request) {
         Phase phase = store.proposedHead(wish.poll()).phase();
-        boolean awaitsFirstDay = phase == Phase.OPEN && kit.now().isBefore(store.terms(wish.poll()).opens());
+        boolean awaitsFirstDay = phase == Phase.OPEN
+                && kit.now().isBefore(store.terms(wish.poll()).opens());
         require(phase.isPreparing() || awaitsFirstDay, "PollIsFixed");
         return request.prepare(withdrawing, Step.of(new Poll.Withdraw(wish.poll())));
     }
@@ -79,7 +118,8 @@ final class PollOrders {
     private List<Note> notesOnWithdrawal(Content order) {
         return order.calls(Poll.Withdraw.class).stream()
                 .filter(call -> store.head(call.poll()).isPresent())
-                .map(call -> Note.of("polls.withdraws", "name", store.terms(call.poll()).name()))
+                .map(call -> Note.of(
+                        "polls.withdraws", "name", store.terms(call.poll()).name()))
                 .toList();
     }
 
@@ -88,7 +128,8 @@ final class PollOrders {
         for (Poll.Propose call : order.calls(Poll.Propose.class)) {
             Terms terms = call.terms();
             if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
-                notes.add(Note.warning("polls.lowTurnout", "min", terms.minTurnout(), "usual", Poll.DEFAULT_MIN_TURNOUT));
+                notes.add(
+                        Note.warning("polls.lowTurnout", "min", terms.minTurnout(), "usual", Poll.DEFAULT_MIN_TURNOUT));
             }
             if (!order.summary().state().hasEnded()) {
                 notes.addAll(notesOnRoll(terms, order));
@@ -104,10 +145,12 @@ final class PollOrders {
                 .filter(roll -> roll.value().voters() == terms.credentials().size())
                 .findFirst();
         if (fitting.isEmpty()) {
-            return List.of(Note.warning("polls.noRoll", "codes", terms.credentials().size()));
+            return List.of(
+                    Note.warning("polls.noRoll", "codes", terms.credentials().size()));
         }
         VoterRoll roll = fitting.get().value();
-        List<Note> notes = new ArrayList<>(List.of(Note.of("polls.voters", "voters", roll.voters(), "addresses", roll.addresses())));
+        List<Note> notes = new ArrayList<>(
+                List.of(Note.of("polls.voters", "voters", roll.voters(), "addresses", roll.addresses())));
         if (roll.mostAtOneAddress() > MANY_AT_ONE_ADDRESS) {
             notes.add(Note.warning("polls.crowdedAddress", "voters", roll.mostAtOneAddress()));
         }

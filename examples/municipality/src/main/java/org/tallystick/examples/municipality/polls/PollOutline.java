@@ -1,5 +1,15 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
 /**
  * What an officer decides about a poll: its terms, without trustees and voters.
  *
@@ -15,22 +25,47 @@ public record PollOutline(
         int minTurnout) {
 
     static PollOutline of(Terms terms) {
-        return new PollOutline(terms.name(), terms.description(), terms.questions(), terms.options(), terms.opens(), terms.closes(), terms.minTurnout());
+        return new PollOutline(
+                terms.name(),
+                terms.description(),
+                terms.questions(),
+                terms.options(),
+                terms.opens(),
+                terms.closes(),
+                terms.minTurnout());
     }
 
     /** The same with each text on one line, and without invisible characters. */
     PollOutline cleaned() {
         List<QuestionTerms> asked = questions.stream()
-                .map(question -> new QuestionTerms(TypedText.clean(question.text()), question.min(), question.max(), question.blank(), question.budget()))
+                .map(question -> new QuestionTerms(
+                        TypedText.clean(question.text()),
+                        question.min(),
+                        question.max(),
+                        question.blank(),
+                        question.budget()))
                 .toList();
         List<Option> offered = options.stream()
                 .map(option -> new Option(option.question(), TypedText.clean(option.text()), option.cost()))
                 .toList();
-        return new PollOutline(TypedText.clean(name), TypedText.clean(description), asked, offered, opens, closes, minTurnout);
+        return new PollOutline(
+                TypedText.clean(name), TypedText.clean(description), asked, offered, opens, closes, minTurnout);
     }
 
     Terms terms(String poll, String organiser, List<String> trustees, Poll.CredentialList credentials) {
-        return new Terms(poll, organiser, name, description, questions, options, opens, closes, minTurnout, trustees, thresholdOf(trustees.size()), credentials);
+        return new Terms(
+                poll,
+                organiser,
+                name,
+                description,
+                questions,
+                options,
+                opens,
+                closes,
+                minTurnout,
+                trustees,
+                thresholdOf(trustees.size()),
+                credentials);
     }
 
     /** More than two thirds, as 3 of 4 and 5 of 7, but never all: one lost seed must not end a poll. */

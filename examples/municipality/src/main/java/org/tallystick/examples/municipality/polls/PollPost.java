@@ -1,5 +1,29 @@
 package org.tallystick.examples.municipality.polls;
 
+import static org.tallystick.application.Operation.require;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Request;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
+import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.Printed;
+import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+import org.tallystick.model.Hash;
+
 /**
  * Hands the codes of an open poll to the officer who prints them. Each handout is filed first, and both kinds are bounded, since
  * a code is a vote. A letter is printed whether or not its code is used, so that printing does not show who has voted.
@@ -37,14 +61,21 @@ final class PollPost {
         List<LetterPart> parts = new ArrayList<>();
         for (int part = 1; part <= partOf(letters); part++) {
             int first = firstOf(part);
-            parts.add(new LetterPart(part, first, lastOf(part, letters), prints.stream().filter(print -> print.first() == first).toList()));
+            parts.add(new LetterPart(
+                    part,
+                    first,
+                    lastOf(part, letters),
+                    prints.stream().filter(print -> print.first() == first).toList()));
         }
         return new PollLetterLog(parts, MAX_PRINTS_OF_PART, shown(handouts(poll, REPRINTS)), maxReprints(letters));
     }
 
     private List<Printed> shown(List<Version<CodeHandout>> handouts) {
         return handouts.stream()
-                .map(handout -> new Printed(handout.value().first(), organisation.staff(handout.value().officer()), handout.at()))
+                .map(handout -> new Printed(
+                        handout.value().first(),
+                        organisation.staff(handout.value().officer()),
+                        handout.at()))
                 .toList();
     }
 
@@ -54,7 +85,11 @@ final class PollPost {
         int first = firstOf(wish.part());
         List<Version<CodeHandout>> before = handouts(wish.poll(), PARTS);
         require(timesFrom(first, before) < MAX_PRINTS_OF_PART, "PartPrintedTooOften", "max", MAX_PRINTS_OF_PART);
-        return handOut(new CodeHandout(wish.poll(), first, lastOf(wish.part(), letters), officerOf(request)), PARTS, before, request);
+        return handOut(
+                new CodeHandout(wish.poll(), first, lastOf(wish.part(), letters), officerOf(request)),
+                PARTS,
+                before,
+                request);
     }
 
     synchronized PollLetter reprint(ReprintPollLetter wish, WriteRequest request) {
@@ -62,16 +97,27 @@ final class PollPost {
         int number = wish.number();
         require(number >= 1 && number <= letters, "NotFound");
         List<Version<CodeHandout>> before = handouts(wish.poll(), REPRINTS);
-        require(timesFrom(number, before) < MAX_REPRINTS_OF_LETTER, "LetterPrintedTooOften", "max", MAX_REPRINTS_OF_LETTER);
+        require(
+                timesFrom(number, before) < MAX_REPRINTS_OF_LETTER,
+                "LetterPrintedTooOften",
+                "max",
+                MAX_REPRINTS_OF_LETTER);
         require(before.size() < maxReprints(letters), "NoReprintsLeft", "max", maxReprints(letters));
-        return handOut(new CodeHandout(wish.poll(), number, number, officerOf(request)), REPRINTS, before, request).get(0);
+        return handOut(new CodeHandout(wish.poll(), number, number, officerOf(request)), REPRINTS, before, request)
+                .get(0);
     }
 
     /** The handout follows the last one that was counted, so the ledger refuses it if another server has filed one meanwhile. */
-    private List<PollLetter> handOut(CodeHandout handout, String dossier, List<Version<CodeHandout>> before, Clerk clerk) {
+    private List<PollLetter> handOut(
+            CodeHandout handout, String dossier, List<Version<CodeHandout>> before, Clerk clerk) {
         PollCodes codes = store.codes(handout.poll());
-        clerk.file(before.isEmpty() ? Edit.create(PollStore.idOf(handout.poll(), dossier), handout) : before.get(0).revise(handout));
-        return IntStream.rangeClosed(handout.first(), handout.last()).mapToObj(codes::letter).toList();
+        clerk.file(
+                before.isEmpty()
+                        ? Edit.create(PollStore.idOf(handout.poll(), dossier), handout)
+                        : before.get(0).revise(handout));
+        return IntStream.rangeClosed(handout.first(), handout.last())
+                .mapToObj(codes::letter)
+                .toList();
     }
 
     private int lettersOfOpenPoll(String poll) {
@@ -87,7 +133,9 @@ final class PollPost {
     }
 
     private static long timesFrom(int first, List<Version<CodeHandout>> handouts) {
-        return handouts.stream().filter(handout -> handout.value().first() == first).count();
+        return handouts.stream()
+                .filter(handout -> handout.value().first() == first)
+                .count();
     }
 
     private static Hash officerOf(Request request) {

@@ -1,6 +1,24 @@
 package org.tallystick.examples.municipality.polls;
 
+import static org.tallystick.application.Operation.require;
+
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.StatusOf;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** Finds what the organisation has of a poll: on the ledger, in dossiers, and on this server. Methods block. */
 record PollStore(Kit kit, CodeSeeds seeds) {
@@ -47,7 +65,8 @@ record PollStore(Kit kit, CodeSeeds seeds) {
     /** Empty unless this organisation has proposed the poll; another can take the id of a draft. */
     Optional<Head> head(String poll) {
         require(isId(poll), "NotFound");
-        return kit.query(new Poll.HeadOf(poll)).filter(found -> terms(poll).organiser().equals(kit.organisation()));
+        return kit.query(new Poll.HeadOf(poll))
+                .filter(found -> terms(poll).organiser().equals(kit.organisation()));
     }
 
     Head proposedHead(String poll) {
@@ -60,7 +79,9 @@ record PollStore(Kit kit, CodeSeeds seeds) {
 
     /** The roll that an order has adopted, or else its draft. */
     Optional<Version<VoterRoll>> roll(String poll) {
-        return kit.dossiers().find(rollId(poll), VoterRoll.class).or(() -> kit.dossiers().draftOf(rollId(poll), VoterRoll.class));
+        return kit.dossiers()
+                .find(rollId(poll), VoterRoll.class)
+                .or(() -> kit.dossiers().draftOf(rollId(poll), VoterRoll.class));
     }
 
     RollFile fileOf(Version<VoterRoll> roll) {

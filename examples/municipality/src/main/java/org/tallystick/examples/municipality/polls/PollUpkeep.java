@@ -1,6 +1,14 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
+import org.tallystick.model.Hash;
 
 /** What the registrar does by itself: it puts the public credentials on the ledger, and destroys the seed when voting is over. */
 record PollUpkeep(PollStore store) {
@@ -41,12 +49,14 @@ record PollUpkeep(PollStore store) {
     private boolean isNeeded(String poll) {
         return store.head(poll)
                 .map(head -> head.phase().isPreparing() || head.phase() == Phase.OPEN)
-                .orElseGet(() -> store.roll(poll).isPresent() || store.head(poll).isPresent()); // it may be proposed just now
+                .orElseGet(() ->
+                        store.roll(poll).isPresent() || store.head(poll).isPresent()); // it may be proposed just now
     }
 
     private void report(String poll, Clerk clerk) {
         Hash id = PollStore.destructionId(poll);
-        if (store.head(poll).isPresent() && store.kit().dossiers().find(id, CodesDestroyed.class).isEmpty()) {
+        if (store.head(poll).isPresent()
+                && store.kit().dossiers().find(id, CodesDestroyed.class).isEmpty()) {
             clerk.file(Edit.create(id, new CodesDestroyed(poll)));
         }
     }

@@ -1,5 +1,21 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
+import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
 
 /** Shows how far a proposed poll is: its trustees, its turnout, and the end of its list. */
@@ -16,17 +32,22 @@ record PollWatch(PollStore store) {
                 kit.query(new Poll.DeadlineOf(poll, kit.now())),
                 trusteesOf(terms, head),
                 store.seeds().find(poll).isPresent(),
-                kit.dossiers().find(PollStore.destructionId(poll), CodesDestroyed.class).map(Version::at),
+                kit.dossiers()
+                        .find(PollStore.destructionId(poll), CodesDestroyed.class)
+                        .map(Version::at),
                 names.map(Registration::until),
                 names.flatMap(Registration::erasure).flatMap(order -> kit.query(new ReceiptOf(order))));
     }
 
     private List<TrusteeProgress> trusteesOf(Terms terms, Head head) {
-        List<String> consenting = store.kit().query(new Poll.SeatsOf(head.poll())).stream().map(Poll.Seat::organisation).toList();
+        List<String> consenting = store.kit().query(new Poll.SeatsOf(head.poll())).stream()
+                .map(Poll.Seat::organisation)
+                .toList();
         Map<Integer, List<Poll.Step>> taken = new HashMap<>();
         for (Poll.Step step : Poll.Step.values()) {
             for (Poll.Message message : store.kit().query(new Poll.MessagesOf(head.poll(), head.attempt(), step))) {
-                taken.computeIfAbsent(message.trustee(), first -> new ArrayList<>()).add(step);
+                taken.computeIfAbsent(message.trustee(), first -> new ArrayList<>())
+                        .add(step);
             }
         }
         List<TrusteeProgress> trustees = new ArrayList<>();
@@ -38,7 +59,13 @@ record PollWatch(PollStore store) {
     }
 
     Blob proveErasure(String poll) {
-        long order = store.rollEntry(poll).flatMap(Registration::erasure).orElseThrow(() -> Operation.refusal("NotFound"));
-        return Blob.of(store.kit().ledger().prove(new ReceiptOf(order)).join().resultOrThrow().toBytes());
+        long order =
+                store.rollEntry(poll).flatMap(Registration::erasure).orElseThrow(() -> Operation.refusal("NotFound"));
+        return Blob.of(store.kit()
+                .ledger()
+                .prove(new ReceiptOf(order))
+                .join()
+                .resultOrThrow()
+                .toBytes());
     }
 }

@@ -1,5 +1,32 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.time.Duration;
+import java.util.List;
+import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Mandate;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.CountResidents;
+import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.InspectResidents;
+import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
+import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
+import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
+import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
@@ -8,8 +35,12 @@ import org.tallystick.node.NodeApplication.Values;
  * {@code docs/polls.md} has the steps and the limits.
  */
 public final class PollsPart {
-    static final Option SEEDS = new Option("polls.seeds", "poll-seeds", "The folder of the secrets from which the codes of polls follow");
-    static final Option TRUSTEES = new Option("polls.trustees", "", "The organisations that hold the key of a poll, with commas between them; the validators if empty");
+    static final Option SEEDS =
+            new Option("polls.seeds", "poll-seeds", "The folder of the secrets from which the codes of polls follow");
+    static final Option TRUSTEES = new Option(
+            "polls.trustees",
+            "",
+            "The organisations that hold the key of a poll, with commas between them; the validators if empty");
 
     /** The settings of this package. */
     public static final List<Option> OPTIONS = List.of(SEEDS, TRUSTEES);
@@ -27,7 +58,8 @@ public final class PollsPart {
         Kit kit = organisation.kit();
         PollStore store = new PollStore(kit, new CodeSeeds(values.path(SEEDS.key())));
         String named = values.text(TRUSTEES.key()).strip();
-        PollOrders orders = new PollOrders(store, () -> named.isEmpty() ? validatorsOf(kit) : List.of(named.split("[,\\s]+", -1)));
+        PollOrders orders =
+                new PollOrders(store, () -> named.isEmpty() ? validatorsOf(kit) : List.of(named.split("[,\\s]+", -1)));
         installDrafts(new PollDrafts(store, orders), application);
         installOrders(orders, new PollWatch(store), application);
         installLetters(new PollPost(organisation, store), application);
@@ -38,7 +70,10 @@ public final class PollsPart {
     }
 
     private static List<String> validatorsOf(Kit kit) {
-        return kit.ledger().config().validators().validators().stream().map(Validator::name).sorted().toList();
+        return kit.ledger().config().validators().validators().stream()
+                .map(Validator::name)
+                .sorted()
+                .toList();
     }
 
     private static void installDrafts(PollDrafts drafts, Definition application) {
@@ -49,9 +84,15 @@ public final class PollsPart {
         application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
         application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
         application.read(InspectResidents.class, Town.OFFICERS, (asked, request) -> ResidentList.inspect(asked));
-        application.write(CountResidents.class, Town.OFFICERS, (wish, request) -> ResidentList.read(wish.list()).count());
+        application.write(
+                CountResidents.class,
+                Town.OFFICERS,
+                (wish, request) -> ResidentList.read(wish.list()).count());
         application.write(ChooseVoters.class, Town.OFFICERS, drafts::chooseVoters);
-        application.read(ShowVoterRoll.class, Town.OFFICERS, (asked, request) -> drafts.store().roll(asked.poll()).map(Version::value));
+        application.read(
+                ShowVoterRoll.class,
+                Town.OFFICERS,
+                (asked, request) -> drafts.store().roll(asked.poll()).map(Version::value));
         application.read(FindVoters.class, Town.OFFICERS, (asked, request) -> drafts.find(asked));
     }
 

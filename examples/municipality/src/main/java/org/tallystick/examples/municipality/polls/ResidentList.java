@@ -1,5 +1,32 @@
 package org.tallystick.examples.municipality.polls;
 
+import static org.tallystick.application.Operation.require;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.application.lists.ColumnMapping.ListField;
+import org.tallystick.application.lists.ListSheet.Line;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.ListFile;
+import org.tallystick.examples.municipality.ListFile.ListLayout;
+import org.tallystick.examples.municipality.ListFile.MappedLines;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.polls.PollOperations.District;
+import org.tallystick.examples.municipality.polls.PollOperations.InspectResidents;
+import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
+import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.examples.municipality.polls.PollOperations.ResidentCount;
+import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+
 /** An uploaded list of residents, sorted into the lines that can get a letter and those that cannot. */
 final class ResidentList {
     static final int MAX_DISTRICTS = 500;
@@ -10,7 +37,8 @@ final class ResidentList {
     private static final List<ListField> FIELDS = List.of(
             ListField.name(),
             ListField.address(),
-            ListField.of(DISTRICT, "wijk", "wijknaam", "district", "stadsdeel", "buurt", "buurtnaam", "neighbourhood").optional());
+            ListField.of(DISTRICT, "wijk", "wijknaam", "district", "stadsdeel", "buurt", "buurtnaam", "neighbourhood")
+                    .optional());
 
     /** The most that {@link ListSheet} reads. */
     private static final int MAX_LINES = 200_000;
@@ -31,9 +59,11 @@ final class ResidentList {
                     TypedText.clean(columns.value(line, NAME)),
                     TypedText.clean(columns.value(line, ADDRESS)),
                     TypedText.clean(columns.value(line, DISTRICT)));
-            flawOf(line, resident, seen).ifPresentOrElse(
-                    flaw -> leftOut.computeIfAbsent(flaw, first -> new ArrayList<>()).add(line.number()),
-                    () -> residents.add(resident));
+            flawOf(line, resident, seen)
+                    .ifPresentOrElse(
+                            flaw -> leftOut.computeIfAbsent(flaw, first -> new ArrayList<>())
+                                    .add(line.number()),
+                            () -> residents.add(resident));
         }
     }
 
@@ -42,7 +72,8 @@ final class ResidentList {
     }
 
     static ResidentList read(ResidentFile upload) throws IOException {
-        return new ResidentList(ListFile.read(upload.file(), FIELDS).lines(upload.sheet(), upload.mapping(), MAX_LINES));
+        return new ResidentList(
+                ListFile.read(upload.file(), FIELDS).lines(upload.sheet(), upload.mapping(), MAX_LINES));
     }
 
     /** Father and son can share name and address, so only a line that equals another in every cell is repeated. */
@@ -51,7 +82,8 @@ final class ResidentList {
             return Optional.of(LineFlaw.HIDDEN);
         } else if (resident.name().isEmpty() || resident.address().isEmpty()) {
             return Optional.of(LineFlaw.INCOMPLETE);
-        } else if (Stream.of(resident.name(), resident.address(), resident.district()).anyMatch(text -> text.length() > MAX_TEXT)) {
+        } else if (Stream.of(resident.name(), resident.address(), resident.district())
+                .anyMatch(text -> text.length() > MAX_TEXT)) {
             return Optional.of(LineFlaw.TOO_LONG);
         }
         return seen.add(line.cells()) ? Optional.empty() : Optional.of(LineFlaw.REPEATED);
@@ -62,8 +94,12 @@ final class ResidentList {
         residents.forEach(resident -> districts.merge(resident.district(), 1, Integer::sum));
         require(districts.size() <= MAX_DISTRICTS, "TooManyDistricts", "max", MAX_DISTRICTS);
         return new ResidentCount(
-                districts.entrySet().stream().map(district -> new District(district.getKey(), district.getValue())).toList(),
-                leftOut.entrySet().stream().map(lines -> summaryOf(lines.getKey(), lines.getValue())).toList());
+                districts.entrySet().stream()
+                        .map(district -> new District(district.getKey(), district.getValue()))
+                        .toList(),
+                leftOut.entrySet().stream()
+                        .map(lines -> summaryOf(lines.getKey(), lines.getValue()))
+                        .toList());
     }
 
     private static LeftOut summaryOf(LineFlaw flaw, List<Integer> lines) {

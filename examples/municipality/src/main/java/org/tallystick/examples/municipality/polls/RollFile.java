@@ -1,6 +1,15 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * The file of a {@link VoterRoll}: a line with the salt, and for each voter a line with name, tab and address.
@@ -14,7 +23,8 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     static RollFile parse(Bytes file) {
-        List<String> lines = new String(file.toArray(), StandardCharsets.UTF_8).lines().toList();
+        List<String> lines =
+                new String(file.toArray(), StandardCharsets.UTF_8).lines().toList();
         List<ListedVoter> voters = new ArrayList<>();
         for (int number = 1; number < lines.size(); number++) {
             String[] cells = lines.get(number).split("\t", 2);
@@ -25,23 +35,30 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
 
     Bytes toBytes() {
         StringBuilder text = new StringBuilder(salt.toHex()).append('\n');
-        voters.forEach(voter -> text.append(voter.name()).append('\t').append(voter.address()).append('\n'));
+        voters.forEach(voter ->
+                text.append(voter.name()).append('\t').append(voter.address()).append('\n'));
         return Bytes.utf8(text.toString());
     }
 
     /** The first voters in whose name and address each word of a text begins a word. */
     List<ListedVoter> find(String text) {
-        List<String> wanted = Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
+        List<String> wanted =
+                Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
         return voters.stream()
-                .filter(voter -> wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
+                .filter(voter ->
+                        wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
                 .limit(MAX_FOUND)
                 .toList();
     }
 
     /** In lower case, without accents, and with single spaces. */
     static String wordsOf(String text) {
-        String bare = ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
-        return BETWEEN_WORDS.matcher(bare.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
+        String bare =
+                ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
+        return BETWEEN_WORDS
+                .matcher(bare.toLowerCase(Locale.ROOT))
+                .replaceAll(" ")
+                .strip();
     }
 
     /** Without salt and names, which must not reach a log. */

@@ -1,12 +1,22 @@
 package org.tallystick.examples.municipality.polls;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+
 /**
  * Who may vote in a poll, in the figures by which an approver can notice invented voters. The names are the dossier's file.
  *
  * @param districts empty if the list had none
  * @param namesakes the voters who have the name and the address of another
  */
-public record VoterRoll(String poll, List<String> districts, int voters, int addresses, int mostAtOneAddress, int namesakes) {
+public record VoterRoll(
+        String poll, List<String> districts, int voters, int addresses, int mostAtOneAddress, int namesakes) {
     static final Kind<VoterRoll> KIND = Kind.of(VoterRoll.class).guarded();
 
     static VoterRoll of(String poll, Set<String> districts, List<ListedVoter> voters) {

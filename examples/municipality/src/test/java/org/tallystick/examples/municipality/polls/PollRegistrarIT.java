@@ -1,0 +1,58 @@
+package org.tallystick.examples.municipality.polls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
+import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
+import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+
+/** The registrar on real nodes, whose holders really erase. */
+class PollRegistrarIT {
+    private final MadeUpTown town = SharedTown.get();
+    private final PollDesk desk = new PollDesk(town);
+
+    private PollProgress follow(OpenPoll poll) {
+        return town.officer(0).call(new FollowPoll(poll.id()));
+    }
+
+    @Test
+    void theCodesVoteAndThenTheTownForgetsThemAndTheNames() {
+        Asked question = Asked.oneOf("Close the street to cars?", "Yes", "No");
+        OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofMinutes(30), 1, question), 3);
+        Path seed = town.home(MadeUpTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
+        assertThat(seed).exists();
+        String reprinted =
+                town.officer(1).call(new ReprintPollLetter(poll.id(), 2)).code();
+        desk.vote(poll.id(), reprinted, List.of(List.of(1)));
+
+        Head counted = desk.finish(poll.id());
+        assertThat(counted.result().orElseThrow().questions().get(0).votes()).containsExactly(0, 1);
+        Patience.await("the destruction", () -> follow(poll).codesDestroyed().isPresent() && !Files.exists(seed));
+
+        town.advance(Duration.between(town.now(), follow(poll).namesKeptUntil().orElseThrow())
+                .plusSeconds(1));
+        Patience.await(
+                "the holders' receipt",
+                () -> follow(poll)
+                        .namesErased()
+                        .filter(receipt -> receipt.missing().isEmpty())
+                        .isPresent());
+        assertThat(follow(poll).namesErased().orElseThrow().words()).hasSize(2);
+        assertThat(town.officer(0).call(new FindVoters(poll.id(), "Lindelaan"))).isEmpty();
+        assertThat(town.officer(0).call(new ProveVotersErased(poll.id()))).isNotNull();
+    }
+}
