@@ -81,7 +81,7 @@ public final class PollDesk {
     /** A poll whose election is fixed, with the codes of its letters in their order. */
     public record OpenPoll(String id, List<String> codes) {}
 
-    /** The cast must give the town {@link TownSubject#POLLS}. */
+    /** The cast must give the town the subject polls. */
     public PollDesk(MadeUpTown town) {
         this.town = town;
     }
