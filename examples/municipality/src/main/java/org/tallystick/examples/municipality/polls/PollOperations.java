@@ -9,9 +9,9 @@ import org.tallystick.application.Staff;
 import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -125,7 +125,7 @@ public final class PollOperations {
             Optional<ErasureReceipt> namesErased) {}
 
     /** Whether an organisation has consented, and the steps that its trustee has taken in the latest attempt. */
-    public record TrusteeProgress(String organisation, boolean hasConsented, List<Poll.Step> steps) {}
+    public record TrusteeProgress(String organisation, boolean hasConsented, List<TrusteeRecords.Step> steps) {}
 
     /** The ledger's proof of {@link PollProgress#namesErased}. */
     public record ProveVotersErased(String poll) implements Operation.Read<Blob> {}

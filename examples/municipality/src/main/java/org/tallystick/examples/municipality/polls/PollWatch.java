@@ -14,6 +14,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
@@ -43,8 +44,8 @@ record PollWatch(PollStore store) {
         List<String> consenting = store.kit().query(new Poll.SeatsOf(head.poll())).stream()
                 .map(Poll.Seat::organisation)
                 .toList();
-        Map<Integer, List<Poll.Step>> taken = new HashMap<>();
-        for (Poll.Step step : Poll.Step.values()) {
+        Map<Integer, List<TrusteeRecords.Step>> taken = new HashMap<>();
+        for (TrusteeRecords.Step step : TrusteeRecords.Step.values()) {
             for (Poll.Message message : store.kit().query(new Poll.MessagesOf(head.poll(), head.attempt(), step))) {
                 taken.computeIfAbsent(message.trustee(), first -> new ArrayList<>())
                         .add(step);
@@ -52,7 +53,7 @@ record PollWatch(PollStore store) {
         }
         List<TrusteeProgress> trustees = new ArrayList<>();
         for (String organisation : terms.trustees()) {
-            List<Poll.Step> steps = taken.getOrDefault(trustees.size() + 1, List.of());
+            List<TrusteeRecords.Step> steps = taken.getOrDefault(trustees.size() + 1, List.of());
             trustees.add(new TrusteeProgress(organisation, consenting.contains(organisation), steps));
         }
         return trustees;
