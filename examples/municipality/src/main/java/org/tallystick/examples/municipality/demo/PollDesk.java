@@ -17,11 +17,15 @@ import org.tallystick.ballot.RelayVoter;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Blob;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Option;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.PollRecords.Vote;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
@@ -147,21 +151,19 @@ public final class PollDesk {
 
     /** The governor of each trustee's organisation consents, as {@code tallystick trustee} lets a real one. */
     public void consent(String poll) {
-        town.query(new Poll.TermsOf(poll)).trustees().parallelStream()
-                .forEach(organisation -> consent(poll, organisation));
+        town.query(new TermsOf(poll)).trustees().parallelStream().forEach(organisation -> consent(poll, organisation));
     }
 
     /** The same for one organisation. */
     public void consent(String poll, String organisation) {
         PrivateKey governor = town.governorKey(organisation);
-        Poll.Consent consent =
-                new Poll.Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
+        Consent consent = new Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
         town.ledger().account(governor).call(consent).join().resultOrThrow();
     }
 
     /** As the foundation's node has it. */
     public Head head(String poll) {
-        return town.ledger().query(new Poll.HeadOf(poll)).join().orElseThrow();
+        return town.ledger().query(new HeadOf(poll)).join().orElseThrow();
     }
 
     /**
@@ -206,7 +208,7 @@ public final class PollDesk {
     }
 
     /** Votes with a code: for each question the places of the chosen options, from 0, or none for blank. */
-    public Poll.Vote vote(String poll, String code, List<List<Integer>> choices) {
+    public Vote vote(String poll, String code, List<List<Integer>> choices) {
         try {
             return voter().vote(poll, code, choices);
         } catch (IOException e) {
@@ -216,7 +218,7 @@ public final class PollDesk {
 
     /** Moves the town's clock to the end of a poll, which also ends every poll that closes earlier. Returns it counted or void. */
     public Head finish(String poll) {
-        Duration left = Duration.between(town.now(), town.query(new Poll.DeadlineOf(poll, town.now())));
+        Duration left = Duration.between(town.now(), town.query(new DeadlineOf(poll, town.now())));
         if (!left.isNegative()) {
             town.advance(left.plusSeconds(1));
         }

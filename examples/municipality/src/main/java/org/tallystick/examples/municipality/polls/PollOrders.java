@@ -28,8 +28,12 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.FlawedTerms;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Propose;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.Withdraw;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
@@ -58,7 +62,7 @@ final class PollOrders {
     Map<String, Hash> waiting() {
         Map<String, Hash> orders = new HashMap<>();
         for (Content order : kit.orders().open(proposing)) {
-            order.calls(Poll.Propose.class)
+            order.calls(Propose.class)
                     .forEach(call ->
                             orders.put(call.terms().poll(), order.summary().order()));
         }
@@ -75,11 +79,11 @@ final class PollOrders {
 
     /** Refuses the operation for a flaw that the contract would find only after two officers have signed. */
     void checkOutline(String poll, PollOutline outline, int voters) {
-        Poll.CredentialList unmade = new Poll.CredentialList(voters, Hash.ZERO, Hash.ZERO);
+        CredentialList unmade = new CredentialList(voters, Hash.ZERO, Hash.ZERO);
         try {
             Poll.checkForm(outline.terms(poll, kit.organisation(), trustees.get(), unmade), kit.now());
         } catch (ContractRevert revert) {
-            throw Operation.refusal("Poll" + ((Poll.FlawedTerms) revert.reason().orElseThrow()).flaw());
+            throw Operation.refusal("Poll" + ((FlawedTerms) revert.reason().orElseThrow()).flaw());
         }
     }
 
@@ -90,10 +94,10 @@ final class PollOrders {
         PollOutline outline = draft.value().outline();
         checkOutline(poll, outline, roll.value().voters());
         store.seeds().make(poll);
-        Poll.CredentialList credentials = store.codes(poll, roll).registrar().list();
+        CredentialList credentials = store.codes(poll, roll).registrar().list();
         Step step = Step.of(
                 kit.dossiers().whileCurrent(draft),
-                new Poll.Propose(outline.terms(poll, kit.organisation(), trustees.get(), credentials)),
+                new Propose(outline.terms(poll, kit.organisation(), trustees.get(), credentials)),
                 new Adopt(
                         new VersionId(new DossierId(kit.organisation(), roll.id()), roll.number()), roll.commitment()),
                 new KeepUntil(roll.commitment(), endOfNames(outline.closes())));
@@ -112,11 +116,11 @@ final class PollOrders {
         boolean awaitsFirstDay = phase == Phase.OPEN
                 && kit.now().isBefore(store.terms(wish.poll()).opens());
         require(phase.isPreparing() || awaitsFirstDay, "PollIsFixed");
-        return request.prepare(withdrawing, Step.of(new Poll.Withdraw(wish.poll())));
+        return request.prepare(withdrawing, Step.of(new Withdraw(wish.poll())));
     }
 
     private List<Note> notesOnWithdrawal(Content order) {
-        return order.calls(Poll.Withdraw.class).stream()
+        return order.calls(Withdraw.class).stream()
                 .filter(call -> store.head(call.poll()).isPresent())
                 .map(call -> Note.of(
                         "polls.withdraws", "name", store.terms(call.poll()).name()))
@@ -125,7 +129,7 @@ final class PollOrders {
 
     private List<Note> notesOnProposal(Content order) {
         List<Note> notes = new ArrayList<>();
-        for (Poll.Propose call : order.calls(Poll.Propose.class)) {
+        for (Propose call : order.calls(Propose.class)) {
             Terms terms = call.terms();
             if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
                 notes.add(

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.polls;
 import java.time.Instant;
 import java.util.List;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Option;
 import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
@@ -52,7 +53,7 @@ public record PollOutline(
                 TypedText.clean(name), TypedText.clean(description), asked, offered, opens, closes, minTurnout);
     }
 
-    Terms terms(String poll, String organiser, List<String> trustees, Poll.CredentialList credentials) {
+    Terms terms(String poll, String organiser, List<String> trustees, CredentialList credentials) {
         return new Terms(
                 poll,
                 organiser,

@@ -13,7 +13,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
@@ -123,7 +123,7 @@ final class PollPost {
     private int lettersOfOpenPoll(String poll) {
         Kit kit = store.kit();
         boolean isOpen = store.proposedHead(poll).phase() == Phase.OPEN;
-        require(isOpen && kit.now().isBefore(kit.query(new Poll.DeadlineOf(poll, kit.now()))), "PollNotOpen");
+        require(isOpen && kit.now().isBefore(kit.query(new DeadlineOf(poll, kit.now()))), "PollNotOpen");
         return store.terms(poll).credentials().size();
     }
 

@@ -15,7 +15,9 @@ import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -65,7 +67,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
     /** Empty unless this organisation has proposed the poll; another can take the id of a draft. */
     Optional<Head> head(String poll) {
         require(isId(poll), "NotFound");
-        return kit.query(new Poll.HeadOf(poll))
+        return kit.query(new HeadOf(poll))
                 .filter(found -> terms(poll).organiser().equals(kit.organisation()));
     }
 
@@ -74,7 +76,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
     }
 
     Terms terms(String poll) {
-        return kit.query(new Poll.TermsOf(poll));
+        return kit.query(new TermsOf(poll));
     }
 
     /** The roll that an order has adopted, or else its draft. */

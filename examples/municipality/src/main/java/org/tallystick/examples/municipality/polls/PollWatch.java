@@ -11,10 +11,14 @@ import org.tallystick.application.Operation;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.TrusteeRecords;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
+import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
@@ -30,7 +34,7 @@ record PollWatch(PollStore store) {
                 terms,
                 head,
                 kit.now(),
-                kit.query(new Poll.DeadlineOf(poll, kit.now())),
+                kit.query(new DeadlineOf(poll, kit.now())),
                 trusteesOf(terms, head),
                 store.seeds().find(poll).isPresent(),
                 kit.dossiers()
@@ -41,12 +45,12 @@ record PollWatch(PollStore store) {
     }
 
     private List<TrusteeProgress> trusteesOf(Terms terms, Head head) {
-        List<String> consenting = store.kit().query(new Poll.SeatsOf(head.poll())).stream()
-                .map(Poll.Seat::organisation)
+        List<String> consenting = store.kit().query(new SeatsOf(head.poll())).stream()
+                .map(Seat::organisation)
                 .toList();
         Map<Integer, List<TrusteeRecords.Step>> taken = new HashMap<>();
         for (TrusteeRecords.Step step : TrusteeRecords.Step.values()) {
-            for (Poll.Message message : store.kit().query(new Poll.MessagesOf(head.poll(), head.attempt(), step))) {
+            for (Message message : store.kit().query(new MessagesOf(head.poll(), head.attempt(), step))) {
                 taken.computeIfAbsent(message.trustee(), first -> new ArrayList<>())
                         .add(step);
             }
