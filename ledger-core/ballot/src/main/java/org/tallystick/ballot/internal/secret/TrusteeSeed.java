@@ -3,7 +3,6 @@ package org.tallystick.ballot.internal.secret;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.bouncycastle.util.Arrays;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
@@ -15,7 +14,6 @@ public final class TrusteeSeed {
     public static final int LENGTH = 22;
 
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-    private static final Pattern FORM = Pattern.compile("[" + ALPHABET + "]{" + LENGTH + "}");
 
     private final String text;
 
@@ -33,9 +31,13 @@ public final class TrusteeSeed {
         return new TrusteeSeed(new String(text));
     }
 
-    /** Empty unless the text is a seed. */
+    /** Empty unless the text has the length of a seed, and characters in the range of Base58. It does not branch on one. */
     public static Optional<TrusteeSeed> parse(String text) {
-        return FORM.matcher(text).matches() ? Optional.of(new TrusteeSeed(text)) : Optional.empty();
+        int margins = 0; // negative once a character is out of range
+        for (int i = 0; i < text.length(); i++) {
+            margins |= (text.charAt(i) - '1') | ('z' - text.charAt(i));
+        }
+        return text.length() == LENGTH && margins >= 0 ? Optional.of(new TrusteeSeed(text)) : Optional.empty();
     }
 
     /** The secret itself. */
