@@ -29,6 +29,7 @@ class TrusteeTest {
     @Test
     void itsPauseHasBounds() {
         assertThatIllegalArgumentException().isThrownBy(() -> new Trustee(node -> null, directory, Duration.ZERO));
-        assertThatIllegalArgumentException().isThrownBy(() -> new Trustee(node -> null, directory, Duration.ofHours(1)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Trustee(node -> null, directory, Duration.ofHours(1)));
     }
 }

@@ -2,26 +2,34 @@ package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.tallystick.contracts.poll.PollRecords.Terms;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.CredentialList;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class PollTermsTextTest {
     private static Terms terms(String name, int minTurnout) {
-        return new Terms("Poll", "delft", name, "For the north",
-                List.of(new QuestionTerms("A bridge?", 1, 1, true, Optional.empty()),
+        return new Terms(
+                "Poll",
+                "delft",
+                name,
+                "For the north",
+                List.of(
+                        new QuestionTerms("A bridge?", 1, 1, true, Optional.empty()),
                         new QuestionTerms("Which plans?", 0, 2, false, Optional.of(Amount.of(900)))),
                 List.of(new Option(0, "Yes", Amount.ZERO), new Option(1, "Trees", Amount.of(500))),
-                Instant.parse("2030-01-01T00:00:00Z"), Instant.parse("2030-02-01T00:00:00Z"), minTurnout,
-                List.of("delft", "gouda", "leiden"), 2, new CredentialList(300, Hash.ZERO, Hash.ZERO));
+                Instant.parse("2030-01-01T00:00:00Z"),
+                Instant.parse("2030-02-01T00:00:00Z"),
+                minTurnout,
+                List.of("delft", "gouda", "leiden"),
+                2,
+                new CredentialList(300, Hash.ZERO, Hash.ZERO));
     }
 
     @Test

@@ -3,8 +3,6 @@ package org.tallystick.node.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.tallystick.contracts.poll.TrusteeRecords.Consent;
-import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +23,13 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.crypto.PublicKey;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -56,10 +56,12 @@ class TrusteeCommandIT {
             Path seed = settings.file("seeds").resolve(poll + ".seed");
 
             assertThat(type("trustee", Exit.OK)).contains(poll, "waits for the consent of delft, gouda, leiden");
-            assertThat(type("trustee " + poll, Exit.OK)).contains("A bridge?", "Voting codes: 25", "--approve " + terms);
+            assertThat(type("trustee " + poll, Exit.OK))
+                    .contains("A bridge?", "Voting codes: 25", "--approve " + terms);
             assertThat(type("trustee Unknown", Exit.REJECTED)).containsIgnoringCase("poll");
             assertThat(type("trustee --approve " + terms, Exit.USAGE)).contains("give the id");
-            assertThat(type("trustee " + poll + " --approve " + Hash.ZERO, Exit.REJECTED)).contains("other terms");
+            assertThat(type("trustee " + poll + " --approve " + Hash.ZERO, Exit.REJECTED))
+                    .contains("other terms");
             assertThat(seed).doesNotExist();
 
             type("trustee " + poll + " --approve " + terms, Exit.OK);
@@ -75,7 +77,7 @@ class TrusteeCommandIT {
             Files.delete(seed);
             until(() -> assertThat(type("trustee", Exit.ATTENTION)).contains("has lost its seed"));
             assertThat(ledger.health().describe()).contains("has lost its seed");
-            assertThat(ledger.operations().metrics().join().series())
+            assertThat(ledger.operations().metrics().series())
                     .anyMatch(series -> series.family().equals("tallystick_trustee_seeds_lost") && series.value() == 1);
         }
     }
@@ -85,20 +87,23 @@ class TrusteeCommandIT {
     }
 
     private NodeSettings found() throws Exception {
-        NodeSettings settings = new NodeSettings("", Map.of(
-                Setting.DIRECTORY, directory.resolve("delft").toString(),
-                Setting.LISTEN, "127.0.0.1:0",
-                Setting.TRUSTEE, "true"));
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY, directory.resolve("delft").toString(),
+                        Setting.LISTEN, "127.0.0.1:0",
+                        Setting.TRUSTEE, "true"));
         Validator validator = settings.createKeys().validator("delft");
-        List<Governor> governors = new ArrayList<>(List.of(governor("delft", settings.account().publicKey())));
+        List<Governor> governors =
+                new ArrayList<>(List.of(governor("delft", settings.account().publicKey())));
         OTHERS.forEach((name, key) -> governors.add(governor(name, key.publicKey())));
+        governors.sort(Comparator.comparing(Governor::account));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
                 settings.foundingWithApplication("towns", List.of())
                         .validator(validator)
                         .governance(new Governance(governors, 1, 3))
-                        .build(),
-                List.of(new Poll()));
+                        .build());
         return settings;
     }
 
@@ -108,8 +113,8 @@ class TrusteeCommandIT {
 
     private Ledger open(NodeSettings settings) {
         LedgerBuilder builder = settings.addServices(settings.builder(List.of()), Optional.empty());
-        OTHERS.forEach((name, key) ->
-                builder.service(new Trustee(ledger -> ledger.account(key), directory.resolve(name), Duration.ofMillis(100))));
+        OTHERS.forEach((name, key) -> builder.service(
+                new Trustee(ledger -> ledger.account(key), directory.resolve(name), Duration.ofMillis(100))));
         return builder.open();
     }
 
@@ -127,8 +132,9 @@ class TrusteeCommandIT {
 
     private String type(String commandLine, Exit expected) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
-                .execute(commandLine.split(" "));
+        Optional<RunningNode> at = Optional.of(node).filter(running -> !commandLine.startsWith("poll-codes"));
+        int code =
+                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, at).execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
         return output.toString();
     }

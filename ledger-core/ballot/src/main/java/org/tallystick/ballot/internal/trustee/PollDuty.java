@@ -73,7 +73,8 @@ final class PollDuty extends ServiceTask {
         if (call.isPresent()) {
             send(call.get(), head);
         }
-        return call.isPresent() || holder.audited() - auditedBefore >= Poll.MAX_PAGE;
+        boolean isCatchingUp = auditedBefore < holder.audited() && holder.audited() < head.turnout();
+        return call.isPresent() || isCatchingUp;
     }
 
     /** Empty unless the trustee's own organisation has named its account: the consent of another is not its own. */

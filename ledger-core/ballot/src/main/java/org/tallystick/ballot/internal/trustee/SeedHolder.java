@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.BallotsOf;
 import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -110,7 +109,7 @@ final class SeedHolder {
         if (!page.isEmpty()) {
             ballots = own.add(ballots, page);
         }
-        boolean decrypts = page.size() < Poll.MAX_PAGE && hasEnded(view) && !view.hasSent(Step.DECRYPTION);
+        boolean decrypts = ballots.count() >= view.head().turnout() && hasEnded(view) && !view.hasSent(Step.DECRYPTION);
         if (decrypts) {
             ballots = own.close(ballots, view.head());
         }

@@ -77,6 +77,13 @@ class SeedHolderTest {
     }
 
     @Test
+    void itAuditsAllPagesBeforeItDecrypts() throws Exception {
+        showClosed(ballots, ballots);
+
+        assertThat(trustee.calls).singleElement().isInstanceOf(Decrypt.class);
+    }
+
+    @Test
     void itDecryptsNothingBeforeTheEnd() throws Exception {
         trustee.clockAhead = trustee.clockAhead.minusMillis(1);
 
@@ -160,7 +167,7 @@ class SeedHolderTest {
         show(poll.terms, cast, summed);
     }
 
-    /** Restarts the trustee, and lets it take a step on a closed poll with a consistent head. */
+    /** Restarts the trustee, and lets it work on a closed poll with a consistent head. */
     private void show(Terms terms, List<Bytes> cast, List<Bytes> summed) throws Exception {
         EventChain chain = closedChain(cast, summed);
         Head head = new Head(
@@ -175,14 +182,16 @@ class SeedHolderTest {
                 Optional.empty());
         trustee.lie = (query, truth) -> {
             if (query instanceof BallotsOf page) {
-                return cast.stream().skip(page.after()).toList();
+                return cast.stream().skip(page.after()).limit(2).toList();
             } else if (query instanceof HeadOf) {
                 return Optional.of(head);
             }
             return query instanceof TermsOf ? terms : truth;
         };
         trustee.restart();
-        trustee.step();
+        if (trustee.step() && trustee.calls.isEmpty()) {
+            trustee.step(); // for the second page
+        }
     }
 
     private EventChain closedChain(List<Bytes> cast, List<Bytes> summed) throws ContractRevert {
