@@ -25,6 +25,9 @@ if [ "$subcommand" = run ]; then
     tuning="-XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
+elif [ "$subcommand" = verify-poll ]; then
+    # It computes for seconds or minutes, which repays the optimising compiler.
+    tuning="-XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 else
     tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 fi

@@ -109,8 +109,8 @@ final class CheckProofCommand {
      * Help exits with 0, as a valid proof does. The sender chooses the name of a proof, so a name such as {@code -h.proof} must
      * not pass for a request for help.
      */
-    static void requireHelpAlone(List<String> words) {
-        List<String> arguments = words.subList(words.indexOf(NAME) + 1, words.size());
+    static void requireHelpAlone(String command, List<String> words) {
+        List<String> arguments = words.subList(words.indexOf(command) + 1, words.size());
         if (!arguments.equals(List.of("--help")) && !arguments.equals(List.of("-h"))) {
             throw Exit.USAGE.because(
                     "nothing was checked; give --help alone, and ./ before a file name that begins with -");
@@ -135,11 +135,7 @@ final class CheckProofCommand {
 
     private int check(Tallystick program) throws IOException {
         Genesis genesis = GenesisFile.load(genesisFile);
-        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
-                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
-                        + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
-        Checkpoint trusted = trusted(genesis);
-        LightClient client = LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
+        LightClient client = lightClient(genesis, Optional.ofNullable(checkpointFile), recoveries);
         Bytes content = read(file);
         try {
             return NotaryProof.isOne(content) || !documents.isEmpty()
@@ -263,11 +259,17 @@ final class CheckProofCommand {
         return Optional.of(beside + " proves nothing, so records of later versions are shown as bytes.");
     }
 
-    private Checkpoint trusted(Genesis genesis) throws IOException {
+    /** A client that trusts the genesis, or a later checkpoint of that ledger. */
+    static LightClient lightClient(Genesis genesis, Optional<Path> checkpointFile, List<Hash> recoveries) throws IOException {
+        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
+                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
+                        + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
+        Checkpoint trusted = checkpointFile.isPresent() ? laterThan(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
+        return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
+    }
+
+    private static Checkpoint laterThan(Genesis genesis, Path checkpointFile) throws IOException {
         Checkpoint first = Checkpoint.of(genesis);
-        if (checkpointFile == null) {
-            return first;
-        }
         try {
             Checkpoint later = Checkpoint.read(read(checkpointFile));
             if (!later.chainId().equals(first.chainId())) {
@@ -279,7 +281,7 @@ final class CheckProofCommand {
         }
     }
 
-    private static Bytes read(Path file) throws IOException {
+    static Bytes read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES + 1));
         }

@@ -71,6 +71,7 @@ import picocli.CommandLine.ScopeType;
             PollVoteCommand.class,
             PollCommands.Export.class,
             TrusteeCommand.class,
+            VerifyPollCommand.class,
             ProposeCommand.class,
             VoteCommand.class,
             CodeCommands.CheckJar.class,
@@ -273,8 +274,9 @@ public final class Tallystick {
         CommandLine.ParseResult parsed = parser.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
         Object command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
-        if (command instanceof CheckProofCommand && asksForHelp(parsed)) {
-            CheckProofCommand.requireHelpAlone(List.of(words));
+        boolean givesVerdict = command instanceof CheckProofCommand || command instanceof VerifyPollCommand;
+        if (givesVerdict && asksForHelp(parsed)) {
+            CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(words));
         }
         if (CommandLine.printHelpIfRequested(parsed)) {
             return Exit.OK.ordinal();
@@ -289,6 +291,8 @@ public final class Tallystick {
             return say(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {
             return check.run(this);
+        } else if (command instanceof VerifyPollCommand verify && !isInNode) {
+            return verify.run(this);
         }
         return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
     }

@@ -1,0 +1,83 @@
+package org.tallystick.node.cli;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.ballot.PollVerifier;
+import org.tallystick.contracts.poll.Question;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.SafeText;
+import org.tallystick.proof.VerificationResult;
+
+/**
+ * What {@code verify-poll} says of a valid record. The record's texts are quoted, so that they cannot pass for a verdict.
+ *
+ * @param proof present if it ties the record to a ledger
+ * @param isVoid whether that proof shows that the poll is void
+ */
+record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, boolean isVoid) {
+    String text() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Poll " + record.poll() + ": " + SafeText.quote(record.name()));
+        lines.add("Trustees:    " + record.trustees() + ", of whom " + record.threshold() + " can decrypt");
+        lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
+                + "; only people can check that this fits the electorate");
+        lines.add("Ballots:     " + record.ballots()
+                + (record.replacedBallots() == 0 ? "" : ", and " + record.replacedBallots() + " replaced by a later one"));
+        lines.add("Last event:  " + record.lastEvent().toHex());
+        lines.add("Ledger:      " + proof.map(PollRecordReport::tie).orElse("not checked; give --proof and --genesis for that"));
+        proof.ifPresent(verified -> verified.recoveries().forEach(recovery -> lines.add("This holds only by the " + recovery.describe() + ", which you accepted.")));
+        record.result().ifPresent(counts -> {
+            for (int i = 0; i < counts.size(); i++) {
+                lines.addAll(linesOf(record.questions().get(i), counts.get(i)));
+            }
+        });
+        lines.add("");
+        lines.add("Verdict: " + verdict());
+        return String.join("\n", lines);
+    }
+
+    private static String tie(VerificationResult.Verified verified) {
+        BlockHeader block = verified.proof().subject();
+        return "this is the poll's whole record as of block " + block.height() + ", " + Instant.ofEpochMilli(block.timestamp());
+    }
+
+    private static List<String> linesOf(Question question, List<Long> counts) {
+        List<String> labels = new ArrayList<>(question.blank() ? List.of("(blank)") : List.of());
+        question.options().forEach(option -> labels.add(SafeText.quote(option)));
+        List<String> lines = new ArrayList<>(List.of("", SafeText.quote(question.text())));
+        for (int choice = 0; choice < counts.size(); choice++) {
+            lines.add(String.format(Locale.ROOT, "%10d  %s", counts.get(choice), labels.get(choice)));
+        }
+        return lines;
+    }
+
+    private String verdict() {
+        if (record.result().isPresent()) {
+            return "VALID. The counts are the sum of valid ballots of listed credentials.";
+        }
+        return isVoid
+                ? "VALID and VOID. The poll has closed below its minimum turnout, and has no result."
+                : "NO RESULT. The record is right as far as it goes: the poll is not counted, or the file is cut short.";
+    }
+
+    Map<String, Object> json() {
+        String withoutResult = isVoid ? "VOID" : "NO_RESULT";
+        return JsonText.object(
+                "verdict", record.result().isPresent() ? "VALID" : withoutResult,
+                "poll", record.poll(),
+                "name", record.name(),
+                "trustees", record.trustees(),
+                "threshold", record.threshold(),
+                "credentials", record.credentials(),
+                "ballots", record.ballots(),
+                "replacedBallots", record.replacedBallots(),
+                "lastEvent", record.lastEvent().toHex(),
+                "block", proof.map(verified -> verified.proof().subject().height()).orElse(null),
+                "result", record.result().orElse(null));
+    }
+}
