@@ -260,11 +260,13 @@ final class CheckProofCommand {
     }
 
     /** A client that trusts the genesis, or a later checkpoint of that ledger. */
-    static LightClient lightClient(Genesis genesis, Optional<Path> checkpointFile, List<Hash> recoveries) throws IOException {
+    static LightClient lightClient(Genesis genesis, Optional<Path> checkpointFile, List<Hash> recoveries)
+            throws IOException {
         ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
                 .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
                         + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
-        Checkpoint trusted = checkpointFile.isPresent() ? laterThan(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
+        Checkpoint trusted =
+                checkpointFile.isPresent() ? laterThan(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
         return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
     }
 

@@ -27,10 +27,15 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
         lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
                 + "; only people can check that this fits the electorate");
         lines.add("Ballots:     " + record.ballots()
-                + (record.replacedBallots() == 0 ? "" : ", and " + record.replacedBallots() + " replaced by a later one"));
+                + (record.replacedBallots() == 0
+                        ? ""
+                        : ", and " + record.replacedBallots() + " replaced by a later one"));
         lines.add("Last event:  " + record.lastEvent().toHex());
-        lines.add("Ledger:      " + proof.map(PollRecordReport::tie).orElse("not checked; give --proof and --genesis for that"));
-        proof.ifPresent(verified -> verified.recoveries().forEach(recovery -> lines.add("This holds only by the " + recovery.describe() + ", which you accepted.")));
+        lines.add("Ledger:      "
+                + proof.map(PollRecordReport::tie).orElse("not checked; give --proof and --genesis for that"));
+        proof.ifPresent(verified -> verified.recoveries()
+                .forEach(recovery ->
+                        lines.add("This holds only by the " + recovery.describe() + ", which you accepted.")));
         record.result().ifPresent(counts -> {
             for (int i = 0; i < counts.size(); i++) {
                 lines.addAll(linesOf(record.questions().get(i), counts.get(i)));
@@ -43,7 +48,8 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
 
     private static String tie(VerificationResult.Verified verified) {
         BlockHeader block = verified.proof().subject();
-        return "this is the poll's whole record as of block " + block.height() + ", " + Instant.ofEpochMilli(block.timestamp());
+        return "this is the poll's whole record as of block " + block.height() + ", "
+                + Instant.ofEpochMilli(block.timestamp());
     }
 
     private static List<String> linesOf(Question question, List<Long> counts) {
@@ -77,7 +83,9 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
                 "ballots", record.ballots(),
                 "replacedBallots", record.replacedBallots(),
                 "lastEvent", record.lastEvent().toHex(),
-                "block", proof.map(verified -> verified.proof().subject().height()).orElse(null),
+                "block",
+                        proof.map(verified -> verified.proof().subject().height())
+                                .orElse(null),
                 "result", record.result().orElse(null));
     }
 }

@@ -55,7 +55,11 @@ final class VerifyPollCommand {
     private LedgerOptions ledger;
 
     static final class LedgerOptions {
-        @Option(names = "--proof", required = true, paramLabel = "FILE", description = "The proof that came with the record.")
+        @Option(
+                names = "--proof",
+                required = true,
+                paramLabel = "FILE",
+                description = "The proof that came with the record.")
         private Path proof;
 
         @Option(

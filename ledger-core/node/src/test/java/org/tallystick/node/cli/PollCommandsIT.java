@@ -62,6 +62,7 @@ class PollCommandsIT {
             assertThat(atNode("poll-list list.txt", Exit.OK)).contains("all 20 credentials");
             atNode("poll-export " + poll + " out", Exit.NOT_READY);
             consentAndAwaitOpening(poll);
+            atNode("poll-export " + poll + " early", Exit.OK);
 
             String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
@@ -78,7 +79,17 @@ class PollCommandsIT {
                             PollVerifier.Valid.class,
                             valid -> assertThat(valid.ballots()).isOne());
             assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
+            onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
         }
+    }
+
+    private void onlyItsOwnProofTiesTheRecordToTheLedger(String poll, Path genesis) throws Exception {
+        String verify = "verify-poll --unfinished --genesis " + directory.relativize(genesis) + " out/" + poll
+                + ".bel --proof ";
+        Exit rejected = Exit.values()[1];
+        assertThat(here(verify + "out/" + poll + ".proof", Exit.OK)).contains("whole record as of block", "NO RESULT");
+        assertThat(here(verify + "early/" + poll + ".proof", rejected)).contains("NOT_THE_LEDGERS", "last event");
+        assertThat(here(verify + "list.txt", rejected)).contains("proves nothing");
     }
 
     /** Returns the poll's id. */

@@ -1,0 +1,117 @@
+package org.tallystick.ballot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.internal.record.PollQueries;
+import org.tallystick.ballot.internal.record.RecordStream;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.QuestionResult;
+import org.tallystick.contracts.poll.PollRecords.Result;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+
+/** The contract's own record passes, and rows that another release of it could have written do not. */
+class LedgerComparisonTest {
+    private static Overview whileOpen;
+    private static Overview rows;
+    private static PollVerifier.Valid record;
+
+    @BeforeAll
+    static void countAPoll(@TempDir Path directory) throws Exception {
+        PollBench poll = new PollBench().reach(Phase.OPEN);
+        poll.vote(0, 0);
+        poll.vote(1, 0);
+        whileOpen = poll.bench.query(new OverviewOf(poll.id));
+        poll.close();
+        poll.count(List.of(1, 2, 4));
+        rows = poll.bench.query(new OverviewOf(poll.id));
+
+        Path file = directory.resolve("poll.bel");
+        try (InputStream archive = new RecordStream(queriesOf(poll), rows, Long.MAX_VALUE)) {
+            Files.copy(archive, file);
+        }
+        record = (PollVerifier.Valid) PollVerifier.verify(file);
+    }
+
+    private static PollQueries queriesOf(PollBench poll) {
+        return new PollQueries() {
+            @Override
+            public <R> R ask(Query<R> query) {
+                try {
+                    return poll.bench.query(query);
+                } catch (ContractRevert e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        };
+    }
+
+    private static String withHead(Phase phase, int turnout, Optional<Result> result) {
+        Head real = rows.head();
+        Head head = new Head(
+                real.poll(),
+                real.terms(),
+                phase,
+                real.deadline(),
+                real.attempt(),
+                real.listed(),
+                turnout,
+                real.lastEvent(),
+                result);
+        return record.differenceFrom(new Overview(head, rows.terms(), rows.election()))
+                .orElseThrow();
+    }
+
+    private static String withTerms(Consumer<PollDraft> change) {
+        PollDraft draft = new PollDraft();
+        change.accept(draft);
+        Terms terms = draft.terms(Instant.EPOCH);
+        return record.differenceFrom(new Overview(rows.head(), terms, rows.election()))
+                .orElseThrow();
+    }
+
+    @Test
+    void theRecordFitsOnlyTheRowsOfItsOwnMoment() {
+        assertThat(record.differenceFrom(rows)).isEmpty();
+        assertThat(record.differenceFrom(whileOpen).orElseThrow()).contains("last event");
+    }
+
+    @Test
+    void aHeadWithOtherFiguresIsNoticed() {
+        Optional<Result> real = rows.head().result();
+        QuestionResult otherVotes = new QuestionResult(0, List.of(1, 1), List.of());
+        QuestionResult otherWinners = new QuestionResult(0, List.of(2, 0), List.of(1));
+
+        assertThat(withHead(Phase.COUNTED, 3, real)).contains("ledger says 3");
+        assertThat(withHead(Phase.VOID, 2, real)).contains("other counts");
+        for (QuestionResult other : List.of(otherVotes, otherWinners)) {
+            assertThat(withHead(Phase.COUNTED, 2, Optional.of(new Result(List.of(other), List.of(1, 2, 4)))))
+                    .contains("other counts or winners");
+        }
+    }
+
+    @Test
+    void otherTermsAreNoticed() {
+        assertThat(withTerms(draft -> draft.description = "Another")).contains("election");
+        assertThat(withTerms(draft -> draft.description = "\n")).contains("election");
+        assertThat(withTerms(draft -> draft.threshold = 2)).contains("threshold");
+        assertThat(withTerms(draft -> draft.voters = 6)).contains("credentials");
+        assertThat(withTerms(draft -> draft.minTurnout = 3)).contains("minimum turnout");
+    }
+}
