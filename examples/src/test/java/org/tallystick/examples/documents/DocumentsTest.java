@@ -31,6 +31,7 @@ class DocumentsTest {
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
             "start/certificates.md",
+            "start/polls.md",
             "run/accounts.md",
             "run/roles.md",
             "run/decide.md",
@@ -76,7 +77,8 @@ class DocumentsTest {
     @Test
     void allJavaCodeIsCompiledAsPartOfTheExamples() throws Exception {
         StringBuilder sources = new StringBuilder();
-        for (String directory : List.of("examples/src", "ledger-core/contracts/src", "ledger-core/certificates/src")) {
+        for (String directory : List.of(
+                "examples/src", "ledger-core/contracts/src", "ledger-core/certificates/src", "p2p/gateway/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));
             }

@@ -87,8 +87,8 @@ final class PollingNode implements AutoCloseable {
         GOVERNORS.forEach((name, key) -> builder.service(
                 new Trustee(node -> node.account(key), directory.resolve(name), Duration.ofMillis(20))));
         PrivateKey key = Town.key(4);
-        builder.service(new Relay(node -> node.account(key), List.of(OTHER_RELAY)))
-                .service(gateway);
+        List<URI> otherRelays = List.of(OTHER_RELAY);
+        builder.service(new Relay(node -> node.account(key), otherRelays)).service(gateway);
         ledger = builder.service(frugal).open();
         ledger.ready().join();
         Town.decide(
@@ -106,6 +106,7 @@ final class PollingNode implements AutoCloseable {
         Instant opens = ledger.now().minusSeconds(60);
         Instant closes = opens.plus(Duration.ofDays(1));
         int minTurnout = 2;
+        int threshold = 2;
         Terms terms = new Terms(
                 poll,
                 "delft",
@@ -117,7 +118,7 @@ final class PollingNode implements AutoCloseable {
                 closes,
                 minTurnout,
                 List.of("delft", "gouda", "leiden"),
-                2,
+                threshold,
                 registrar.list());
         Town.decide(ledger, new Propose(terms));
         return new Held(poll, codes, registrar, terms);
@@ -125,7 +126,9 @@ final class PollingNode implements AutoCloseable {
 
     /** Uploads the list, consents for all trustees, and waits until they have opened the poll. */
     Held open(Held proposed) throws InterruptedException {
-        proposed.registrar().upload(ledger, ledger.account(Town.MUNICIPALITY));
+        Registrar registrar = proposed.registrar();
+        AccountClient account = ledger.account(Town.MUNICIPALITY);
+        registrar.upload(ledger, account);
         GOVERNORS.forEach((organisation, key) -> consent(proposed.terms(), organisation, ledger.account(key)));
         awaitPhase(proposed, Phase.OPEN);
         return proposed;

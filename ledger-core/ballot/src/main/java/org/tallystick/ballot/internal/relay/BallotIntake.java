@@ -3,6 +3,7 @@ package org.tallystick.ballot.internal.relay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class BallotIntake {
     /** The signed ballots of one credential whose proofs may fail. The page never makes one. */
     static final int MAX_FALSE_BALLOTS = 3;
 
-    /** How long nothing is submitted after the ledger has refused a valid ballot, since each try costs work and quota. */
+    /** How long nothing of a poll is submitted after the ledger has refused a valid ballot, since each try costs work and quota. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final Duration WARNING_TIME = Duration.ofMinutes(1);
@@ -62,11 +63,11 @@ public final class BallotIntake {
     private final int maxUnderWay;
     private final Function<Cast, CompletableFuture<Optional<Reason>>> submit;
 
-    // Guarded by this. The first two forget what was used least recently.
+    // Guarded by this. The first three forget what was used least recently.
     private final Map<String, Rules> rulesByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, Integer> falseBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<String, Setback> setbackByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, Waiting> underWay = new HashMap<>();
-    private Optional<Setback> setback = Optional.empty();
     private boolean closed;
 
     /** What never changes about a poll once its election is fixed. */
@@ -172,7 +173,7 @@ public final class BallotIntake {
         }
         CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, box, waiting), proofThread)
                 .thenCompose(verdict -> verdict)
-                .exceptionally(this::verdictAfterFailure)
+                .exceptionally(failure -> verdictAfterFailure(cast.poll(), failure))
                 .whenComplete((verdict, fault) -> finish(voter, waiting, fault == null ? verdict : Verdict.BUSY));
         return waiting.verdict();
     }
@@ -183,7 +184,9 @@ public final class BallotIntake {
         } else if (closed || underWay.containsKey(voter) || underWay.size() >= maxUnderWay) {
             return Optional.of(Verdict.BUSY);
         }
-        return setback.filter(last -> last.isWithin(PAUSE, now)).map(Setback::verdict);
+        return Optional.ofNullable(setbackByPoll.get(voter.poll()))
+                .filter(last -> last.isWithin(PAUSE, now))
+                .map(Setback::verdict);
     }
 
     private CompletableFuture<Verdict> checkAndSubmit(Cast cast, BallotBox box, Waiting waiting) {
@@ -193,11 +196,12 @@ public final class BallotIntake {
             return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
         }
         return submit.apply(cast)
-                .thenApply(revert -> revert.map(this::verdictAfter).orElse(Verdict.RECORDED));
+                .thenApply(revert ->
+                        revert.map(reason -> verdictAfter(cast.poll(), reason)).orElse(Verdict.RECORDED));
     }
 
     /** The ledger can have moved on since the checks. */
-    private Verdict verdictAfter(Reason revert) {
+    private Verdict verdictAfter(String poll, Reason revert) {
         if (revert instanceof AlreadyUsed) {
             return Verdict.ALREADY_USED;
         } else if (revert instanceof TooLate || revert instanceof WrongPhase) {
@@ -205,19 +209,21 @@ public final class BallotIntake {
         } else if (revert instanceof TooEarly) {
             return Verdict.NOT_OPEN_YET;
         }
-        return pause(revert instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY, revert.toString());
+        return pause(
+                poll, revert instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY, revert.toString());
     }
 
-    private Verdict verdictAfterFailure(Throwable failure) {
+    private Verdict verdictAfterFailure(String poll, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return pause(Verdict.BUSY, String.valueOf(cause.getMessage()));
+        return pause(poll, Verdict.BUSY, String.valueOf(cause.getMessage()));
     }
 
-    /** For a failure that is not the voter's, and so would hit the next ballot too. */
-    private Verdict pause(Verdict verdict, String cause) {
+    /** For a failure that is not the voter's, and so would hit the poll's next ballot too. */
+    private Verdict pause(String poll, Verdict verdict, String cause) {
         Setback latest = new Setback(clock.instant(), verdict, SafeText.line(cause));
         synchronized (this) {
-            setback = Optional.of(latest);
+            setbackByPoll.put(poll, latest);
+            trim(setbackByPoll, MAX_POLLS);
         }
         return verdict;
     }
@@ -243,7 +249,7 @@ public final class BallotIntake {
     public Optional<String> warning() {
         Optional<Setback> last;
         synchronized (this) {
-            last = closed ? Optional.empty() : setback;
+            last = closed ? Optional.empty() : setbackByPoll.values().stream().max(Comparator.comparing(Setback::at));
         }
         return last.filter(found -> found.isWithin(WARNING_TIME, clock.instant()))
                 .map(found -> "The relay could not record a valid ballot: " + found.cause()
