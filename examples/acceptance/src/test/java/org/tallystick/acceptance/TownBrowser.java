@@ -2,6 +2,13 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.zxing.BarcodeFormat;
+import com.google.zxing.EncodeHintType;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.QRCodeWriter;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import javax.imageio.ImageIO;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.ElementHandle;
 import com.microsoft.playwright.Locator;
@@ -33,6 +40,17 @@ abstract class TownBrowser extends InBrowser {
     private static final int PHONE = 360;
     private static final int DESK = 1280;
     private static final int MAX_TABS = 200;
+
+    private static final int PICTURE_SIDE = 600;
+    private static final int WHITE = 0xffffff;
+
+    /** All that a page's origin has stored. */
+    static final String STORED = """
+            async () => {
+              const kept = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
+              return JSON.stringify([localStorage, sessionStorage, document.cookie, location.href, history.length,
+                await indexedDB.databases(), kept.flat().map(request => request.url).sort()]);
+            }""";
 
     /** A camera that looks at a picture. */
     private static final String CAMERA = """
@@ -85,7 +103,12 @@ abstract class TownBrowser extends InBrowser {
 
     /** The same at any organisation's gateway. */
     Page open(URI gateway, String path) {
-        return visitor(language, language.equals("nl") ? PHONE : DESK, gateway + "/app/#/" + path);
+        return visitor(language, width(), gateway + "/app/#/" + path);
+    }
+
+    /** That of a phone in Dutch, and of a desk in English. */
+    int width() {
+        return language.equals("nl") ? PHONE : DESK;
     }
 
     /** A new browser in which one of the three officers has signed in. */
@@ -196,6 +219,26 @@ abstract class TownBrowser extends InBrowser {
     /** Toggles the box with a name. */
     void tick(Page page, String name) {
         operate(first(page.locator("[name=" + name + "]")), "Space");
+    }
+
+    /** A picture that another program than the town's has made. */
+    static byte[] qrCode(String text) throws Exception {
+        BitMatrix code = new QRCodeWriter()
+                .encode(
+                        text,
+                        BarcodeFormat.QR_CODE,
+                        PICTURE_SIDE,
+                        PICTURE_SIDE,
+                        Map.of(EncodeHintType.ERROR_CORRECTION, "M"));
+        BufferedImage picture = new BufferedImage(PICTURE_SIDE, PICTURE_SIDE, BufferedImage.TYPE_INT_RGB);
+        for (int y = 0; y < PICTURE_SIDE; y++) {
+            for (int x = 0; x < PICTURE_SIDE; x++) {
+                picture.setRGB(x, y, code.get(x, y) ? 0 : WHITE);
+            }
+        }
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(picture, "png", png);
+        return png.toByteArray();
     }
 
     /** Gives a page a camera that looks at a picture. */

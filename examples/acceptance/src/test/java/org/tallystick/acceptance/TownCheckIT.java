@@ -34,17 +34,6 @@ class TownCheckIT extends TownBrowser {
     private static final Certified EXTRACT =
             CertificateDesk.extract("Noor Çelik-de Wit", LocalDate.of(1994, 3, 5), "Spaarne 100%, Haarlem");
 
-    private static final int PICTURE_SIDE = 600;
-    private static final int WHITE = 0xffffff;
-
-    /** All that a page's origin has stored. */
-    private static final String STORED = """
-            async () => {
-              const kept = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
-              return JSON.stringify([localStorage, sessionStorage, document.cookie, location.href, history.length,
-                await indexedDB.databases(), kept.flat().map(request => request.url).sort()]);
-            }""";
-
     private final CertificateDesk desk = new CertificateDesk(town).open();
     private final List<String> requests = new ArrayList<>();
 
@@ -145,23 +134,4 @@ class TownCheckIT extends TownBrowser {
         press(page, "Check|Controleer");
     }
 
-    /** A picture that another program than the town's has made. */
-    private static byte[] qrCode(String text) throws Exception {
-        BitMatrix code = new QRCodeWriter()
-                .encode(
-                        text,
-                        BarcodeFormat.QR_CODE,
-                        PICTURE_SIDE,
-                        PICTURE_SIDE,
-                        Map.of(EncodeHintType.ERROR_CORRECTION, "M"));
-        BufferedImage picture = new BufferedImage(PICTURE_SIDE, PICTURE_SIDE, BufferedImage.TYPE_INT_RGB);
-        for (int y = 0; y < PICTURE_SIDE; y++) {
-            for (int x = 0; x < PICTURE_SIDE; x++) {
-                picture.setRGB(x, y, code.get(x, y) ? 0 : WHITE);
-            }
-        }
-        ByteArrayOutputStream png = new ByteArrayOutputStream();
-        ImageIO.write(picture, "png", png);
-        return png.toByteArray();
-    }
 }

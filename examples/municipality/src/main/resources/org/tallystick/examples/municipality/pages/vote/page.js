@@ -38,7 +38,7 @@ function askForCode(notice, typed) {
   visit.abort();
   hasVoter = false;
   showIdleWarning(false);
-  show(codeScreen((letter) => enter({ ...bookmark, ...letter }), notice, typed));
+  show(codeScreen((letter) => enter({ ...bookmark, ...letter, recoveries: bookmark.recoveries }), notice, typed));
 }
 
 const finish = () => askForCode('finished');
