@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +30,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.ElectionOf;
+import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.Asked;
@@ -56,10 +60,15 @@ class TownVoteIT extends TownBrowser {
     private static final String FIRST_SCREEN = "Vote with your letter|Stem met uw brief";
     private static final String QUESTION = "Moet het plein autovrij worden?";
 
-    /** Skips the pauses between rounds of sending, and gives a busy machine more time before a relay counts as silent. */
-    private static final String OTHER_PATIENCE = """
+    /**
+     * Skips the pauses between rounds of sending, and gives a busy machine more time before a relay counts as silent. The timers
+     * of idleness run only through {@code passTime}.
+     */
+    private static final String OTHER_TIMERS = """
             const realTimeout = setTimeout;
-            window.setTimeout = (run, millis) => realTimeout(run, { 2000: 0, 4000: 0, 12000: 60_000 }[millis] ?? millis);""";
+            window.setTimeout = (run, millis) => millis >= 60_000
+              ? void (window.passTime = run)
+              : realTimeout(run, { 2000: 0, 4000: 0, 12000: 60_000 }[millis] ?? millis);""";
 
     /** Lacks what iOS 15 lacks, and all storage. */
     private static final String OLD_PHONE = """
@@ -67,7 +76,7 @@ class TownVoteIT extends TownBrowser {
             for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) {
               Object.defineProperty(window, name, { get() { throw new DOMException('blocked', 'SecurityError'); } });
             }
-            crypto.subtle.importKey = async () => { throw new DOMException('no Ed25519', 'NotSupportedError'); };""";
+            if (crypto.subtle) crypto.subtle.importKey = () => Promise.reject(new DOMException('', 'NotSupportedError'));""";
 
     private final PollDesk desk = new PollDesk(town);
     private final List<Request> requests = new ArrayList<>();
@@ -80,8 +89,12 @@ class TownVoteIT extends TownBrowser {
 
     @BeforeAll
     void openPoll() {
-        List<String> plans = IntStream.rangeClosed(1, PLANS).mapToObj(number -> "Plan " + number).toList();
-        List<Long> costs = IntStream.rangeClosed(1, PLANS).mapToObj(number -> number * 50_000L).toList();
+        List<String> plans = IntStream.rangeClosed(1, PLANS)
+                .mapToObj(number -> "Plan " + number)
+                .toList();
+        List<Long> costs = IntStream.rangeClosed(1, PLANS)
+                .mapToObj(number -> number * 50_000L)
+                .toList();
         Asked square = Asked.oneOf(QUESTION, "Voor", "Tegen");
         Asked budget = Asked.between(1, 5, "Welke plannen kiest u?", plans).within(5_000_000, costs);
         poll = desk.open(
@@ -113,6 +126,12 @@ class TownVoteIT extends TownBrowser {
         press(page, "English", "Nederlands", SEND);
         look(page, RECEIVED, "vote-received");
         assertNoRequestHasACode();
+
+        page.evaluate("passTime()");
+        look(page, "Bent u er nog?", "vote-idle");
+        page.evaluate("passTime()");
+        read(page, "Er gebeurde vijf minuten niets");
+        assertThat(page.locator(".tracker").count()).isZero();
     }
 
     @Test
@@ -129,7 +148,8 @@ class TownVoteIT extends TownBrowser {
 
         enter(page, code.replace("-", ""));
         read(page, QUESTION);
-        choose(page, "Voor", "Plan 30");
+        choose(page, "Voor", "Plan 1");
+        page.getByLabel("Plan 29").focus(); // saves 28 presses of Tab
         press(page, "What we promise, and what we do not");
         look(page, "3 of them are needed", "vote-ballot");
         press(page, SEND);
@@ -140,7 +160,7 @@ class TownVoteIT extends TownBrowser {
 
         showToCamera(page, qrCode(desk.address(poll.id(), code)));
         press(page, "Start the camera");
-        look(page, "This code is already used", "vote-used");
+        read(page, "This code is already used");
         assertThat(page.innerText(".tracker")).isEqualTo(tracker);
         assertThat(page.evaluate(STORED)).isEqualTo(stored);
         assertNoRequestHasACode();
@@ -152,29 +172,16 @@ class TownVoteIT extends TownBrowser {
     }
 
     @Test
-    void aBallotThatIsLeftAloneIsErasedAfterAWarning() throws Exception {
-        speak("nl");
-        BrowserContext context = newContext("");
-        context.clock().install();
-        Page page = context.newPage();
-        page.navigate(desk.address(poll.id(), unusedCode()));
-        read(page, QUESTION);
-        page.clock().fastForward("04:01");
-        look(page, "Bent u er nog?", "vote-idle");
-        page.clock().fastForward("01:01");
-        look(page, "Er gebeurde vijf minuten niets", "vote-code");
-        assertThat(page.content()).doesNotContain(QUESTION);
-    }
-
-    @Test
     void anotherKeyOrLedgerIsRefusedAndOneHonestRelayIsEnough() throws Exception {
         speak("en");
-        String key = town.query(new Poll.ElectionOf(poll.id())).orElseThrow().key().toHex();
+        String key =
+                town.query(new ElectionOf(poll.id())).orElseThrow().key().toHex();
         String address = desk.address(poll.id(), unusedCode());
         Page page = visit(plainAddress(), "");
+        read(page, FIRST_SCREEN);
         page.route(ROWS, route -> forge(route, key, GENERATOR));
         page.navigate(address);
-        look(page, "do not prove that this is the real poll", "vote-refused");
+        read(page, "do not prove that this is the real poll");
 
         page.unroute(ROWS);
         page.route(town.uri() + "/relay/v1/proofs/state/poll/*", route -> forge(route, key, GENERATOR));
@@ -186,18 +193,19 @@ class TownVoteIT extends TownBrowser {
     }
 
     @Test
-    void aDroppedBallotOrAnothersTrackerIsNeverCalledReceived() throws Exception {
+    void aDroppedBallotAnothersTrackerOrASecondBallotIsNeverCalledReceived() throws Exception {
         speak("nl");
-        Page neighbour = filledIn(nextCode(), "Voor", "Plan 1", "Plan 2", "Plan 3");
-        press(neighbour, SEND);
-        read(neighbour, RECEIVED);
+        Page page = filledIn(nextCode(), "Voor", "Plan 1", "Plan 2", "Plan 3");
+        press(page, SEND);
+        read(page, RECEIVED);
         votes[0]++;
-        String neighboursRow = requests.get(requests.size() - 1).url();
-        byte[] neighboursProof = neighbour.request().get(neighboursRow).body();
+        String neighboursTracker = page.innerText(".tracker");
+        byte[] neighboursProof = download(requests.get(requests.size() - 1).url());
         int size = sentBallots().iterator().next().size();
 
         requests.clear();
-        Page page = filledIn(nextCode(), "Tegen", "Plan 9");
+        page.navigate(desk.address(poll.id(), nextCode()));
+        choose(page, "Tegen", "Plan 2");
         page.route(BALLOTS, TownVoteIT::drop);
         press(page, SEND);
         look(page, UNCONFIRMED, "vote-unconfirmed");
@@ -211,19 +219,16 @@ class TownVoteIT extends TownBrowser {
         press(page, AGAIN);
         read(page, RECEIVED);
         votes[1]++;
-        assertThat(page.innerText(".tracker")).isNotEqualTo(neighbour.innerText(".tracker"));
+        assertThat(page.innerText(".tracker")).isNotEqualTo(neighboursTracker);
         assertThat(sentBallots()).singleElement().extracting(Bytes::size).isEqualTo(size);
-    }
 
-    @Test
-    void aVoterLearnsThatAnotherBallotOfHerCodeCameFirst() throws Exception {
-        speak("en");
         String code = nextCode();
-        Page page = filledIn(code, "Voor", "Plan 1");
+        page.navigate(desk.address(poll.id(), code));
+        choose(page, "Voor", "Plan 1");
         desk.vote(poll.id(), code, List.of(List.of(1), List.of(0)));
         votes[1]++;
         press(page, SEND);
-        look(page, "The vote that you have just made does not count", "vote-other-ballot");
+        read(page, "De stem die u net hebt gemaakt, telt niet");
     }
 
     /** It counts the processor time of a fresh page's thread, which includes the slowing, and takes the best of some tries. */
@@ -246,13 +251,13 @@ class TownVoteIT extends TownBrowser {
         desk.vote(poll.id(), code, List.of(List.of(0), List.of(0)));
         votes[0]++;
         Page late = filledIn(unusedCode(), "Tegen", "Plan 1");
-        Poll.Result result = desk.finish(poll.id()).result().orElseThrow();
+        Result result = desk.finish(poll.id()).result().orElseThrow();
         assertThat(result.questions().get(0).votes()).containsExactly(votes[0], votes[1]);
 
         press(late, SEND);
         read(late, "Uw stem kwam dus te laat");
         late.navigate(desk.address(poll.id(), unusedCode()));
-        look(late, "Er is met deze code niet gestemd", "vote-too-late");
+        read(late, "Er is met deze code niet gestemd");
         late.navigate(desk.address(poll.id(), code));
         look(late, "Uw stem is geteld", "vote-counted");
     }
@@ -286,11 +291,19 @@ class TownVoteIT extends TownBrowser {
 
     /** Changes a text in a proof file, and mends the file's checksum. */
     private static void forge(Route route, String text, String other) {
-        APIResponse response = route.fetch();
-        String file = new String(response.body(), ISO_8859_1).replace(text, other);
+        String file = new String(download(route.request().url()), ISO_8859_1).replace(text, other);
         Bytes content = Bytes.wrap(file.substring(0, file.length() - Hash.SIZE).getBytes(ISO_8859_1));
-        byte[] forged = Bytes.fromHex(content.toHex() + Sha256.hash(content).toHex()).toArray();
+        byte[] forged =
+                Bytes.fromHex(content.toHex() + Sha256.hash(content).toHex()).toArray();
         route.fulfill(answer().setBodyBytes(forged));
+    }
+
+    private static byte[] download(String address) {
+        try (InputStream content = URI.create(address).toURL().openStream()) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void drop(Route route) {
@@ -313,17 +326,13 @@ class TownVoteIT extends TownBrowser {
         return town.uri() + "/app/vote.html";
     }
 
-    private BrowserContext newContext(String script) {
+    private Page visit(String address, String script) {
         BrowserContext context = browser.newContext(
                 new Browser.NewContextOptions().setLocale(language).setViewportSize(width(), 800));
         context.onWebError(error -> errors.add(error.error()));
         context.onRequest(requests::add);
-        context.addInitScript(script);
-        return context;
-    }
-
-    private Page visit(String address, String script) {
-        Page page = newContext(OTHER_PATIENCE + script).newPage();
+        context.addInitScript(OTHER_TIMERS + script);
+        Page page = context.newPage();
         page.navigate(address);
         return page;
     }

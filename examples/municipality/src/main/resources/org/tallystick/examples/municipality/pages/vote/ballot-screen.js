@@ -29,10 +29,10 @@ export function ballotScreen({ head, terms, election }, vote, finish) {
       election.description && el('p', election.description),
       el('p.soft', t('ballot.until', { closes: head.deadline.at })),
       form.element,
+      disclosure(promisesTitle(), promises(terms)),
       note('warn', el('b', t('ballot.final')), ' ', t('ballot.alone')),
       el('div.row', send),
       el('div.row', el('button', { onclick: finish }, t('ballot.stop'))),
-      disclosure(promisesTitle(), promises(terms)),
     ];
     return { title: election.name, content };
   };

@@ -23,8 +23,9 @@ async function scan(place, enter) {
     const letter = readLetterAddress(await scanQr(place));
     if (letter.code && place.isConnected) {
       enter(letter);
+    } else {
+      fill(place, note('bad', t('scan.otherCode')));
     }
-    fill(place, note('bad', t('scan.otherCode')));
   } catch {
     fill(place, note('bad', t('scan.failed')));
   }

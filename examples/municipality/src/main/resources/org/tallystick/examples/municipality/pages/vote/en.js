@@ -18,7 +18,7 @@ export default {
   'promises.notPromised': 'What we cannot promise',
   'promises.figures':
     'In this poll {count} organisations share the key, and {threshold} of them are needed to use it. ' +
-    'With fewer than {least:number} votes, nothing is counted.',
+    'Votes are counted only if there are at least {least:number}.',
   'promises.noElection': 'So this is a way to hold a local poll. It is not fit for a statutory election.',
   'promised.secret': 'A vote is secret.',
   'promisedWhy.secret':
@@ -37,9 +37,9 @@ export default {
     'A phone or computer with bad software can read or change a vote. So can the organisation that serves the page.',
   'limit.registrar': 'Honest handling of the letters.',
   'limitWhy.registrar':
-    'The municipality and its printer know the codes. They could vote for people who stay away, or make extra codes. ' +
-    'A voter would then see “already used”. Until its list is destroyed at the close, the municipality could also ' +
-    'find out who has voted.',
+    'The municipality and its printer know the codes. They could vote for another person, who would then see ' +
+    '“already used”. They could also make extra codes. Until its list is destroyed at the close, the municipality ' +
+    'could find out who has voted.',
   'limit.forEver': 'Secrecy for ever.',
   'limitWhy.forEver':
     'The locked votes stay public. If enough organisations keep their part of the key and conspire, they can open ' +

@@ -36,5 +36,7 @@ export function show(screen) {
 
 /** @param {boolean} isShown */
 export function showIdleWarning(isShown) {
-  fill(warning, isShown && note('warn', el('p', t('idle.warning')), el('button.primary', t('idle.stay'))));
+  // Any click ends the warning. The button takes no focus, which would end it early and drop the click on an answer.
+  const stay = el('button.primary', { onmousedown: (event) => event.preventDefault() }, t('idle.stay'));
+  fill(warning, isShown && note('warn', el('p', t('idle.warning')), stay));
 }

@@ -18,7 +18,7 @@ export default {
   'promises.notPromised': 'Dit kunnen wij niet beloven',
   'promises.figures':
     'Bij deze peiling delen {count} organisaties de sleutel. Er zijn er {threshold} nodig om hem te gebruiken. ' +
-    'Bij minder dan {least:number} stemmen wordt er niets geteld.',
+    'De stemmen worden alleen geteld als het er minstens {least:number} zijn.',
   'promises.noElection': 'Dit is dus geschikt voor een lokale peiling, en niet voor een wettelijke verkiezing.',
   'promised.secret': 'Een stem is geheim.',
   'promisedWhy.secret':
@@ -39,9 +39,9 @@ export default {
     'aanbiedt kan dat ook.',
   'limit.registrar': 'Eerlijke omgang met de brieven.',
   'limitWhy.registrar':
-    'De gemeente en de drukker kennen de codes. Zij zouden kunnen stemmen voor wie niet meedoet, of extra codes ' +
-    'kunnen maken. Een stemmer ziet dan “al gebruikt”. Tot de lijst bij de sluiting is vernietigd, zou de gemeente ' +
-    'ook kunnen nagaan wie heeft gestemd.',
+    'De gemeente en de drukker kennen de codes. Zij zouden kunnen stemmen voor een ander, die dan “al gebruikt” ' +
+    'ziet. Zij zouden ook extra codes kunnen maken. Tot de lijst bij de sluiting is vernietigd, zou de gemeente ' +
+    'kunnen nagaan wie heeft gestemd.',
   'limit.forEver': 'Geheim voor altijd.',
   'limitWhy.forEver':
     'De stemmen blijven openbaar, op slot. Als genoeg organisaties hun deel van de sleutel bewaren en samenspannen, ' +

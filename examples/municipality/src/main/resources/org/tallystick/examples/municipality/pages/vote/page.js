@@ -38,7 +38,9 @@ function askForCode(notice, typed) {
   visit.abort();
   hasVoter = false;
   showIdleWarning(false);
-  show(codeScreen((letter) => enter({ ...bookmark, ...letter, recoveries: bookmark.recoveries }), notice, typed));
+  const withBookmark = (/** @type {Letter} */ { code, poll, chainId = bookmark.chainId }) =>
+    enter({ code, poll, chainId, recoveries: bookmark.recoveries });
+  show(codeScreen(withBookmark, notice, typed));
 }
 
 const finish = () => askForCode('finished');

@@ -1,16 +1,14 @@
 // The entry of vote.html. It is small and in old syntax, so that the code leaves the address before the rest has loaded,
 // and also in a browser that cannot run the rest. That browser keeps the words of vote.html.
 
-/** Returns the fragment, and removes it from the address bar and from the back button's list. */
+// One promise for all, so that a second address that arrives during the loading comes second.
+const loading = import('./page.js');
+
+/** Removes the fragment from the address bar and from the back button's list, and gives it to the page. */
 function takeFragment() {
   const fragment = location.hash;
   history.replaceState(null, '', location.pathname);
-  return fragment;
-}
-
-/** @param {string} fragment */
-function open(fragment) {
-  import('./page.js').then((page) => page.begin(fragment));
+  loading.then((page) => page.begin(fragment));
 }
 
 // The only thing that the page needs and iOS 15 lacks.
@@ -22,5 +20,5 @@ if (!AbortSignal.timeout) {
   };
 }
 
-open(takeFragment());
-addEventListener('hashchange', () => open(takeFragment()));
+takeFragment();
+addEventListener('hashchange', takeFragment);
