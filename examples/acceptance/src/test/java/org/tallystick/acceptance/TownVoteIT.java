@@ -174,8 +174,7 @@ class TownVoteIT extends TownBrowser {
     @Test
     void anotherKeyOrLedgerIsRefusedAndOneHonestRelayIsEnough() throws Exception {
         speak("en");
-        String key =
-                town.query(new ElectionOf(poll.id())).orElseThrow().key().toHex();
+        String key = town.query(new ElectionOf(poll.id())).orElseThrow().key().toHex();
         String address = desk.address(poll.id(), unusedCode());
         Page page = visit(plainAddress(), "");
         read(page, FIRST_SCREEN);
