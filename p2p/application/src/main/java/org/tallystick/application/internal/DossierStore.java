@@ -213,7 +213,7 @@ record DossierStore(
     public <T extends Record> List<Version<T>> search(Class<T> type, String text, int max) {
         requirePageSize(max);
         List<String> wanted =
-                Words.of(List.of(text)).stream().limit(MAX_SEARCH_WORDS).toList();
+                SearchWords.of(List.of(text)).stream().limit(MAX_SEARCH_WORDS).toList();
         if (wanted.isEmpty()) {
             return all(type, 0, max).versions();
         }
@@ -224,8 +224,8 @@ record DossierStore(
             for (TermRow row : searchable().rows(terms.get(0), terms.subList(1, terms.size()), 0, MAX_PAGE)) {
                 if (found.size() < max && !found.containsKey(row.dossier())) {
                     inStage(row, Stage.CURRENT, type)
-                            .filter(version -> Words.match(
-                                    wanted, Words.of(kind.searchable().apply(version.value()))))
+                            .filter(version -> SearchWords.match(
+                                    wanted, SearchWords.of(kind.searchable().apply(version.value()))))
                             .ifPresent(version -> found.put(version.id(), shown(version)));
                 }
             }
@@ -242,7 +242,7 @@ record DossierStore(
     /** The longest indexed beginning of each word that has one. The values themselves decide afterwards. */
     private List<String> beginnings(Class<?> kind, List<String> words) {
         List<String> terms = words.stream()
-                .map(Words::prefixes)
+                .map(SearchWords::prefixes)
                 .filter(prefixes -> !prefixes.isEmpty())
                 .map(prefixes -> searchable().terms().ofPrefix(kind, prefixes.get(prefixes.size() - 1)))
                 .toList();

@@ -44,9 +44,9 @@ record SearchTerms(String organisation, Function<String, Hash> secret) {
         Set<String> terms = new LinkedHashSet<>();
         terms.add(ofKind(kind.type()));
         kind.indexes().forEach(index -> index.values().apply(value).forEach(found -> terms.add(ofValue(index, found))));
-        for (String word : Words.of(kind.searchable().apply(value))) {
+        for (String word : SearchWords.of(kind.searchable().apply(value))) {
             terms.add(ofWord(kind.type(), word));
-            Words.prefixes(word).forEach(prefix -> terms.add(ofPrefix(kind.type(), prefix)));
+            SearchWords.prefixes(word).forEach(prefix -> terms.add(ofPrefix(kind.type(), prefix)));
         }
         return terms;
     }

@@ -46,9 +46,9 @@ class SearchTermsTest {
 
     @Test
     void eachWantedWordMustBeginAWord() {
-        List<String> words = Words.of(List.of("Zoë d'Ancona", "Markt 12-B"));
+        List<String> words = SearchWords.of(List.of("Zoë d'Ancona", "Markt 12-B"));
         assertThat(words).containsExactly("zoe", "d", "ancona", "markt", "12", "b");
-        assertThat(Words.match(List.of("anc", "1"), words)).isTrue();
-        assertThat(Words.match(List.of("anc", "cona"), words)).isFalse();
+        assertThat(SearchWords.match(List.of("anc", "1"), words)).isTrue();
+        assertThat(SearchWords.match(List.of("anc", "cona"), words)).isFalse();
     }
 }

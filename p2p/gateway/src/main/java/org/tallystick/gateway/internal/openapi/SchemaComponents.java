@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.gateway.internal.reply.Documents;
-import org.tallystick.gateway.internal.reply.RecordJson;
+import org.tallystick.gateway.internal.reply.ReplyJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
@@ -44,14 +44,14 @@ final class SchemaComponents {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
-    /** The schema of what {@link RecordJson} writes for a Java type. A record is defined under its simple name. */
+    /** The schema of what {@link ReplyJson} writes for a Java type. A record is defined under its simple name. */
     Map<String, Object> schemaOf(Type type) {
         if (type instanceof ParameterizedType listOrOptional) {
             Map<String, Object> element = schemaOf(listOrOptional.getActualTypeArguments()[0]);
             return listOrOptional.getRawType() == List.class ? JsonSchemas.arrayOf(element) : element;
         }
         Class<?> plain = (Class<?>) type;
-        if (RecordJson.isObject(plain)) {
+        if (ReplyJson.isObject(plain)) {
             return defineRecord(plain.getSimpleName(), plain, Map.of());
         } else if (plain.isEnum()) {
             return JsonSchemas.enumOf(Arrays.asList(plain.getEnumConstants())).build();

@@ -20,7 +20,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
 
 /**
- * The JSON documents that the gateway sends and takes, as records. {@link RecordJson} writes them.
+ * The JSON documents that the gateway sends and takes, as records. {@link ReplyJson} writes them.
  *
  * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
  * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose form a contract's schema gives.

@@ -17,6 +17,6 @@ public record HttpAnswer(HttpStatus status, String mediaType, Bytes body, Map<St
 
     /** @param document a record of {@link Documents}, or a map of plain JSON values */
     public static HttpAnswer json(HttpStatus status, Object document) {
-        return new HttpAnswer(status, MediaTypes.JSON, RecordJson.bytes(document), Map.of());
+        return new HttpAnswer(status, MediaTypes.JSON, ReplyJson.bytes(document), Map.of());
     }
 }

@@ -146,6 +146,6 @@ public final class HttpProblem extends RuntimeException {
     }
 
     public HttpAnswer answer() {
-        return new HttpAnswer(status, MediaTypes.PROBLEM, RecordJson.bytes(document()), headers);
+        return new HttpAnswer(status, MediaTypes.PROBLEM, ReplyJson.bytes(document()), headers);
     }
 }

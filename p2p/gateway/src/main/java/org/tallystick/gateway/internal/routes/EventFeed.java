@@ -7,7 +7,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.RecordJson;
+import org.tallystick.gateway.internal.reply.ReplyJson;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
 import org.tallystick.gateway.internal.shares.FairWorker;
@@ -55,7 +55,7 @@ public final class EventFeed {
 
     /** The last message of a stream that cannot go on. */
     public static String problemMessage(HttpProblem problem) {
-        return "event: problem\ndata: " + RecordJson.text(problem.document()) + "\n\n";
+        return "event: problem\ndata: " + ReplyJson.text(problem.document()) + "\n\n";
     }
 
     /** Whether the block at a position is final, and the payer has the budget to get its messages. */

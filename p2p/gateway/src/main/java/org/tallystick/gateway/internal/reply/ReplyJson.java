@@ -16,7 +16,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.ValueJson;
 
 /** Writes Java records as JSON objects. Values are written as those of contracts, and an empty optional is left out. */
-public final class RecordJson {
+public final class ReplyJson {
     /** Records that are written as a string, not as an object. */
     private static final Set<Class<?>> WRITTEN_AS_TEXT =
             Set.of(AccountId.class, ContractId.class, NodeId.class, PublicKey.class, TransactionSignature.class);
@@ -29,7 +29,7 @@ public final class RecordJson {
         }
     };
 
-    private RecordJson() {}
+    private ReplyJson() {}
 
     /** The document as JSON in UTF-8. */
     static Bytes bytes(Object document) {
@@ -51,7 +51,7 @@ public final class RecordJson {
         if (value instanceof Optional<?> optional) {
             return toPlain(optional.orElse(null));
         } else if (value instanceof List<?> items) {
-            return items.stream().map(RecordJson::toPlain).toList();
+            return items.stream().map(ReplyJson::toPlain).toList();
         } else if (value == null || value instanceof Map) { // a map is plain already
             return value;
         }

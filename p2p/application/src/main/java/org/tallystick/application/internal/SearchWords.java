@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Splits texts into words for searching, without accents and capitals. */
-final class Words {
+final class SearchWords {
     /** The beginnings of a word that are indexed beside the word itself. More would make an import slower. */
     private static final List<Integer> PREFIX_LENGTHS = List.of(3, 6);
 
@@ -14,7 +14,7 @@ final class Words {
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
-    private Words() {}
+    private SearchWords() {}
 
     static List<String> of(List<String> texts) {
         String decomposed = Normalizer.normalize(String.join(" ", texts), Normalizer.Form.NFKD);
