@@ -142,7 +142,8 @@ final class PollDuty extends ServiceTask {
 
     @Override
     protected String describe(String problem) {
-        return "The trustee of poll " + poll + " fails: " + problem + ". It tries again.";
+        return "The trustee of poll " + poll + " fails: " + problem + (problem.endsWith(".") ? "" : ".")
+                + " It tries again.";
     }
 
     @Override
