@@ -1,0 +1,206 @@
+package org.tallystick.examples.municipality.polls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Mandate;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Staff.StaffName;
+import org.tallystick.ballot.internal.secret.TrusteeSecrets;
+import org.tallystick.ballot.internal.secret.TrusteeSecrets.KeyShare;
+import org.tallystick.ballot.internal.secret.TrusteeSeed;
+import org.tallystick.examples.municipality.bench.BenchLedger;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
+import org.tallystick.contracts.poll.PollRecords.Option;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Certify;
+import org.tallystick.contracts.poll.TrusteeRecords.Commit;
+import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
+import org.tallystick.contracts.poll.TrusteeRecords.Deal;
+import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** A town's desk for polls on a new ledger, with two officers and three trustees. */
+final class BenchPolls {
+    static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
+    static final Instant OPENS = START.plus(Duration.ofDays(1));
+    static final Instant CLOSES = START.plus(Duration.ofDays(10));
+    static final Duration CALL_OFF = Duration.ofHours(72);
+    static final List<String> TRUSTEES = List.of("north", "south", "west");
+
+    final BenchLedger ledger = new BenchLedger();
+    final BenchKit kit = new BenchKit(ledger);
+    final AccountId officer = ledger.bench().account("first officer");
+    final AccountId colleague = ledger.bench().account("second officer");
+    final BenchService service;
+    final CodeSeeds seeds;
+
+    BenchPolls(Path folder) {
+        ledger.bench().advanceTo(START);
+        Mandate mandate = new Mandate(
+                        BenchKit.TOWN, kit.service(), ledger.bench().holders(BenchKit.TOWN))
+                .callOffWithin((int) CALL_OFF.toHours());
+        PollsPart.addMandate(mandate);
+        ledger.decide(mandate.calls());
+        ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
+        seeds = new CodeSeeds(folder);
+        service = new BenchService(
+                kit,
+                Map.of(
+                        PollsPart.SEEDS.key(),
+                        folder.toString(),
+                        PollsPart.TRUSTEES.key(),
+                        String.join(", ", TRUSTEES)));
+        service.keep(Kind.of(StaffName.class).listed());
+        PollsPart.install(new Organisation(kit, "Kerfstede", URI.create("https://kerfstede.example/app/")), service);
+    }
+
+    static PollOutline outline(String name, int minTurnout, String... answers) {
+        return new PollOutline(
+                name,
+                "",
+                List.of(new QuestionTerms("Close the street?", 1, 1, true, Optional.empty())),
+                Stream.of(answers)
+                        .map(answer -> new Option(0, answer, Amount.ZERO))
+                        .toList(),
+                OPENS,
+                CLOSES,
+                minTurnout);
+    }
+
+    static ResidentFile csv(String text) {
+        return new ResidentFile(Blob.of(Bytes.utf8(text)), Optional.empty(), Optional.empty());
+    }
+
+    <R> R officer(Operation<R> operation) {
+        return service.call(officer, operation);
+    }
+
+    void refuses(String reason, Operation<?> operation) {
+        BenchTown.assertRefused(reason, () -> officer(operation));
+    }
+
+    void approve(Draft order) {
+        assertThat(service.approve(colleague, order)).as("the failed steps").isEmpty();
+    }
+
+    String draft(int minTurnout) {
+        return officer(new SavePollDraft(Optional.empty(), outline("Lindelaan", minTurnout, "Yes", "No")));
+    }
+
+    String draftFor(int voters) {
+        String poll = draft(Math.min(voters, Poll.DEFAULT_MIN_TURNOUT));
+        officer(new ChooseVoters(poll, PollDesk.residents(voters), List.of(PollDesk.DISTRICT)));
+        return poll;
+    }
+
+    String proposed(int voters) {
+        String poll = draftFor(voters);
+        approve(officer(new ProposePoll(poll)));
+        return poll;
+    }
+
+    Head head(String poll) {
+        return ledger.query(new HeadOf(poll)).orElseThrow();
+    }
+
+    PollProgress follow(String poll) {
+        return officer(new FollowPoll(poll));
+    }
+
+    private AccountId trustee(int number) {
+        return ledger.bench().account("trustee " + number);
+    }
+
+    void consent(String poll, int number) {
+        Office office = new Office("mayor", TRUSTEES.get(number - 1));
+        ledger.bench().grant(office.account(), Poll.TRUSTEE, office.scope());
+        ledger.order(office, new Consent(poll, head(poll).terms(), office.scope(), trustee(number)));
+    }
+
+    void consent(String poll) {
+        numbers().forEach(number -> consent(poll, number));
+    }
+
+    /** A poll whose election is fixed. */
+    String open(int voters) {
+        String poll = proposed(voters);
+        consent(poll);
+        makeKey(poll);
+        service.runTasks();
+        Hash list = ledger.query(new TermsOf(poll)).credentials().hash();
+        ledger.send(trustee(1), new Endorse(poll, 1, list));
+        ledger.send(trustee(2), new Endorse(poll, 2, list));
+        return poll;
+    }
+
+    private static IntStream numbers() {
+        return IntStream.rangeClosed(1, TRUSTEES.size());
+    }
+
+    private void makeKey(String poll) {
+        List<TrusteeSecrets> secrets = numbers()
+                .mapToObj(number -> new TrusteeSecrets(TrusteeSeed.random(), TRUSTEES.size(), 2, number))
+                .toList();
+        List<Bytes> certificates =
+                secrets.stream().map(TrusteeSecrets::certificate).toList();
+        List<Bytes> commitments =
+                secrets.stream().map(own -> own.commitments(certificates)).toList();
+        List<List<Bytes>> dealt =
+                secrets.stream().map(own -> own.shares(certificates)).toList();
+        numbers()
+                .forEach(number ->
+                        ledger.send(trustee(number), new Certify(poll, 1, number, certificates.get(number - 1))));
+        numbers()
+                .forEach(number -> ledger.send(
+                        trustee(number), new Commit(poll, 1, number, Sha256.hash(commitments.get(number - 1)))));
+        numbers()
+                .forEach(number -> ledger.send(
+                        trustee(number),
+                        new Deal(poll, 1, number, commitments.get(number - 1), dealt.get(number - 1))));
+        numbers().forEach(number -> {
+            List<Bytes> received =
+                    dealt.stream().map(shares -> shares.get(number - 1)).toList();
+            KeyShare share = (KeyShare) secrets.get(number - 1).receive(certificates, commitments, received);
+            ledger.send(trustee(number), new Confirm(poll, 1, number, share.verificationKey()));
+        });
+    }
+
+    void close(String poll) {
+        ledger.bench().advanceTo(CLOSES);
+        ledger.send(kit.service(), new Close(poll));
+    }
+}

@@ -1,0 +1,105 @@
+package org.tallystick.examples.municipality.polls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.examples.municipality.polls.PollOperations.PollView;
+import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
+import org.tallystick.model.AccountId;
+
+class PollDraftsTest {
+    private BenchPolls desk;
+
+    @BeforeEach
+    void openDesk(@TempDir Path folder) {
+        desk = new BenchPolls(folder);
+    }
+
+    private List<PollView> listed() {
+        return desk.officer(new ListPolls(Optional.empty())).polls();
+    }
+
+    @Test
+    void aDraftIsCleanedChangedAndDropped() {
+        String poll = desk.draft(20);
+        desk.officer(new SavePollDraft(Optional.of(poll), BenchPolls.outline(" Two\nlines\u202e ", 20, "Yes", "No")));
+        assertThat(listed()).extracting(view -> view.outline().name()).containsExactly("Two lines");
+
+        desk.officer(new DropPollDraft(poll));
+        assertThat(listed()).isEmpty();
+        desk.refuses("NotFound", new ShowPoll(poll));
+    }
+
+    @Test
+    void whatTheContractWouldRefuseIsRefusedAtOnce() {
+        desk.refuses("PollOPTIONS", new SavePollDraft(Optional.empty(), BenchPolls.outline("A", 20, "Yes", "Yes ")));
+        desk.refuses("PollTEXT", new SavePollDraft(Optional.empty(), BenchPolls.outline("\t", 20, "Yes")));
+        desk.refuses("PollTURNOUT", new SavePollDraft(Optional.empty(), BenchPolls.outline("A", 0, "Yes")));
+    }
+
+    @Test
+    void anOfficerCannotChooseAnIdOrReachAnotherFile() {
+        desk.refuses("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), BenchPolls.outline("A", 20, "Yes")));
+        desk.refuses("NotFound", new FollowPoll("../service"));
+    }
+
+    @Test
+    void aStrangerMayDoNothing() {
+        String poll = desk.draftFor(3);
+        AccountId stranger = desk.ledger.bench().account("stranger");
+        for (Operation<?> operation : List.of(
+                new ListPolls(Optional.empty()),
+                new FindVoters(poll, "Lindelaan"),
+                new ProposePoll(poll),
+                new PrintPollLetters(poll, 1),
+                new ReprintPollLetter(poll, 1))) {
+            BenchTown.assertRefused("NotAllowed", () -> desk.service.call(stranger, operation));
+        }
+    }
+
+    @Test
+    void otherVotersTakeThePlaceOfTheFirst() {
+        String poll = desk.draftFor(3);
+        desk.officer(new ChooseVoters(poll, BenchPolls.csv("Naam;Adres\nZ. Öztürk;Kade 1"), List.of("")));
+        assertThat(desk.officer(new ShowVoterRoll(poll))).contains(new VoterRoll(poll, List.of(), 1, 1, 1, 0));
+        assertThat(desk.officer(new FindVoters(poll, "Lindelaan"))).isEmpty();
+        assertThat(desk.officer(new FindVoters(poll, "ozturk")))
+                .containsExactly(new ListedVoter(1, "Z. Öztürk", "Kade 1"));
+    }
+
+    @Test
+    void nothingChangesWhileAnOrderWaitsNorAfterIt() {
+        String poll = desk.draftFor(3);
+        List<Operation<?>> changes = List.of(
+                new SavePollDraft(Optional.of(poll), BenchPolls.outline("Other", 1, "Yes")),
+                new ChooseVoters(poll, PollDesk.residents(5), List.of(PollDesk.DISTRICT)),
+                new DropPollDraft(poll),
+                new ProposePoll(poll));
+        Draft order = desk.officer(new ProposePoll(poll));
+        assertThat(desk.officer(new ShowPoll(poll)).order()).contains(order.draftOrder());
+        changes.forEach(change -> desk.refuses("PollWaits", change));
+
+        desk.approve(order);
+        changes.forEach(change -> desk.refuses("PollIsFixed", change));
+    }
+}

@@ -1,0 +1,120 @@
+package org.tallystick.examples.municipality.polls;
+
+import org.tallystick.model.Hash;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
+import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
+
+class PollOrdersTest {
+    private BenchPolls desk;
+
+    @BeforeEach
+    void openDesk(@TempDir Path folder) {
+        desk = new BenchPolls(folder);
+    }
+
+    private List<String> warnings(Draft order) {
+        return desk.service.notes(order).stream()
+                .filter(Note::isWarning)
+                .map(Note::key)
+                .toList();
+    }
+
+    @Test
+    void anApprovedPollHasItsTrusteesAndTheEndOfItsNames() {
+        String poll = desk.draftFor(20);
+        Draft order = desk.officer(new ProposePoll(poll));
+        assertThat(desk.service.notes(order)).extracting(Note::key).containsExactly("polls.voters", "polls.namesUntil");
+        desk.approve(order);
+
+        PollProgress progress = desk.follow(poll);
+        assertThat(progress.terms().trustees()).isEqualTo(BenchPolls.TRUSTEES);
+        assertThat(progress.terms().credentials().size()).isEqualTo(20);
+        assertThat(progress.namesKeptUntil()).contains(BenchPolls.CLOSES.plus(BenchPolls.CALL_OFF));
+    }
+
+    @Test
+    void theThresholdIsAMajorityButNeverAll() {
+        assertThat(IntStream.rangeClosed(3, 10).map(PollOutline::thresholdOf)).containsExactly(2, 3, 4, 5, 5, 6, 7, 7);
+    }
+
+    @Test
+    void aPollCanBeApprovedShortlyBeforeItsEnd() {
+        Draft order = desk.officer(new ProposePoll(desk.draftFor(3)));
+        desk.ledger.bench().advanceTo(BenchPolls.CLOSES.minusSeconds(60));
+        desk.approve(order);
+    }
+
+    @Test
+    void aPollNeedsEnoughVoters() {
+        String poll = desk.draft(20);
+        desk.refuses("NoVoters", new ProposePoll(poll));
+        desk.officer(new ChooseVoters(poll, PollDesk.residents(19), List.of(PollDesk.DISTRICT)));
+        desk.refuses("PollTURNOUT", new ProposePoll(poll));
+    }
+
+    @Test
+    void theApproverIsWarnedOfInventedVotersAndALowMinimum() {
+        String poll = desk.draft(2);
+        String lines = IntStream.rangeClosed(0, PollOrders.MANY_AT_ONE_ADDRESS)
+                .mapToObj(line -> "A. Smit;Kade 1;" + line + "\n")
+                .collect(Collectors.joining());
+        desk.officer(new ChooseVoters(poll, BenchPolls.csv("Naam;Adres;Nummer\n" + lines), List.of("")));
+        assertThat(warnings(desk.officer(new ProposePoll(poll))))
+                .containsExactly("polls.lowTurnout", "polls.crowdedAddress", "polls.namesakes");
+    }
+
+    @Test
+    void theApproverIsWarnedIfTheRollIsGone() {
+        String poll = desk.draftFor(20);
+        Draft order = desk.officer(new ProposePoll(poll));
+        Hash roll = new PollStore(desk.kit, desk.seeds).roll(poll).orElseThrow().commitment();
+        desk.ledger.decide(List.of(new KeepUntil(roll, BenchPolls.START.plus(Duration.ofDays(4)))));
+        desk.ledger.bench().advance(Duration.ofDays(5));
+        assertThat(warnings(order)).containsExactly("polls.noRoll");
+    }
+
+    @Test
+    void aRejectedPollCanBeMendedAndProposedAgain() {
+        String poll = desk.draftFor(3);
+        desk.service.reject(desk.colleague, desk.officer(new ProposePoll(poll)));
+        desk.officer(new SavePollDraft(Optional.of(poll), BenchPolls.outline("Mended", 3, "Yes", "No")));
+        desk.approve(desk.officer(new ProposePoll(poll)));
+        assertThat(desk.follow(poll).terms().name()).isEqualTo("Mended");
+    }
+
+    @Test
+    void aPollIsWithdrawnOnlyBeforeVotingBegins() {
+        String early = desk.open(3);
+        String late = desk.open(3);
+        Draft order = desk.officer(new WithdrawPoll(early));
+        assertThat(desk.service.notes(order)).containsExactly(Note.of("polls.withdraws", "name", "Lindelaan"));
+        desk.approve(order);
+        assertThat(desk.head(early).phase()).isEqualTo(Phase.WITHDRAWN);
+
+        desk.ledger.bench().advanceTo(BenchPolls.OPENS);
+        desk.refuses("PollIsFixed", new WithdrawPoll(late));
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.examples.municipality.polls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
+import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.Printed;
+import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
+
+class PollPostTest {
+    private BenchPolls desk;
+
+    @BeforeEach
+    void openDesk(@TempDir Path folder) {
+        desk = new BenchPolls(folder);
+    }
+
+    @Test
+    void thePartsHaveEachListedCodeOnceAndALostLetterTheSame() {
+        String poll = desk.open(PollPost.LETTERS_IN_A_PART + 1);
+        List<PollLetter> letters = new ArrayList<>(desk.officer(new PrintPollLetters(poll, 1)));
+        letters.addAll(desk.officer(new PrintPollLetters(poll, 2)));
+        desk.refuses("NotFound", new PrintPollLetters(poll, 3));
+
+        assertThat(Registrar.of(poll, letters.stream().map(PollLetter::code).toList())
+                        .list())
+                .isEqualTo(desk.follow(poll).terms().credentials());
+        assertThat(letters.get(500).voter().name()).isEqualTo(PollDesk.nameOf(501));
+        assertThat(desk.service.call(desk.colleague, new ReprintPollLetter(poll, 501)))
+                .isEqualTo(letters.get(500));
+        assertThat(letters.get(0)).hasToString("letter 1");
+
+        PollLetterLog log = desk.officer(new ShowPollLetters(poll));
+        assertThat(log.parts())
+                .extracting(
+                        LetterPart::first,
+                        LetterPart::last,
+                        part -> part.prints().size())
+                .containsExactly(tuple(1, 500, 1), tuple(501, 501, 1));
+        assertThat(log.reprints())
+                .extracting(Printed::first, print -> print.officer().person())
+                .containsExactly(tuple(501, desk.colleague.hash()));
+    }
+
+    @Test
+    void printingIsBoundedForAllOfficersTogether() {
+        String poll = desk.open(11);
+        for (int time = 0; time < PollPost.MAX_PRINTS_OF_PART; time++) {
+            desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
+        }
+        desk.refuses("PartPrintedTooOften", new PrintPollLetters(poll, 1));
+        for (int reprint = 0; reprint < 20; reprint++) {
+            desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1 + reprint / 2));
+        }
+        desk.refuses("LetterPrintedTooOften", new ReprintPollLetter(poll, 1));
+        desk.refuses("NoReprintsLeft", new ReprintPollLetter(poll, 11));
+        desk.refuses("NotFound", new ReprintPollLetter(poll, 0));
+        desk.refuses("NotFound", new ReprintPollLetter(poll, 12));
+        assertThat(IntStream.of(20_000, 100_000).map(PollPost::maxReprints)).containsExactly(400, 1_000);
+    }
+
+    @Test
+    void noCodeIsShownBeforeTheElectionIsFixedOrAfterItsEnd() {
+        desk.refuses("NotFound", new PrintPollLetters(desk.draftFor(3), 1));
+        desk.refuses("PollNotOpen", new PrintPollLetters(desk.proposed(3), 1));
+        String poll = desk.open(3);
+        desk.ledger.bench().advanceTo(BenchPolls.CLOSES);
+        desk.refuses("PollNotOpen", new ReprintPollLetter(poll, 1));
+    }
+
+    @Test
+    void aServerWithoutTheSeedSaysSoAndCountsNoPrint() {
+        String poll = desk.open(3);
+        desk.seeds.destroy(poll, () -> {});
+        desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
+        assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
+                .isEmpty();
+    }
+}
