@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.polls;
 
+import org.tallystick.contract.members.MembersContract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -19,7 +20,6 @@ import org.tallystick.application.Staff.StaffName;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets.KeyShare;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
-import org.tallystick.examples.municipality.bench.BenchLedger;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contracts.poll.Poll;
@@ -40,6 +40,7 @@ import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.BenchLedger;
 import org.tallystick.examples.municipality.bench.BenchService;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
@@ -58,7 +59,7 @@ final class BenchPolls {
     static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
     static final Instant OPENS = START.plus(Duration.ofDays(1));
     static final Instant CLOSES = START.plus(Duration.ofDays(10));
-    static final Duration CALL_OFF = Duration.ofHours(72);
+    static final Duration CALL_OFF = Duration.ofDays(3);
     static final List<String> TRUSTEES = List.of("north", "south", "west");
 
     final BenchLedger ledger = new BenchLedger();
@@ -76,6 +77,11 @@ final class BenchPolls {
         PollsPart.addMandate(mandate);
         ledger.decide(mandate.calls());
         ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
+        for (String organisation : TRUSTEES) {
+            AccountId mayor = new Office("mayor", organisation).account();
+            ledger.decide(List.of(new MembersContract.AdmitOrganisation(organisation), new MembersContract.AdmitAccount(organisation, mayor)));
+            ledger.bench().grant(mayor, Poll.TRUSTEE, organisation);
+        }
         seeds = new CodeSeeds(folder);
         service = new BenchService(
                 kit,
@@ -147,7 +153,6 @@ final class BenchPolls {
 
     void consent(String poll, int number) {
         Office office = new Office("mayor", TRUSTEES.get(number - 1));
-        ledger.bench().grant(office.account(), Poll.TRUSTEE, office.scope());
         ledger.order(office, new Consent(poll, head(poll).terms(), office.scope(), trustee(number)));
     }
 

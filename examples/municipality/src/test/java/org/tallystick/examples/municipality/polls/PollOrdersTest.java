@@ -1,7 +1,5 @@
 package org.tallystick.examples.municipality.polls;
 
-import org.tallystick.model.Hash;
-import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,17 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.bench.BenchKit;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
+import org.tallystick.model.Hash;
 
 class PollOrdersTest {
     private BenchPolls desk;
