@@ -1,10 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sturdyQrPattern } from '../../main/resources/org/tallystick/examples/municipality/pages/common/qr-pattern.js';
-import { readQuestions, typedQuestions } from '../../main/resources/org/tallystick/examples/municipality/pages/polls/typed-questions.js';
+import {
+  readQuestions,
+  typedQuestions,
+} from '../../main/resources/org/tallystick/examples/municipality/pages/polls/typed-questions.js';
 
 const PLAIN = { text: 'Cars?', answers: 'Yes; always\nNo', min: '1', max: '1', blank: true, budget: '' };
-const PLANS = { text: 'Plans?', answers: 'Trees; shrubs; 250.50\nBench; 40', min: '0', max: '2', blank: false, budget: '300' };
+const PLANS = {
+  text: 'Plans?',
+  answers: 'Trees; shrubs; 250.50\nBench; 40',
+  min: '0',
+  max: '2',
+  blank: false,
+  budget: '300',
+};
 
 /**
  * @param {string} euros
@@ -33,5 +43,8 @@ test('two columns of a spreadsheet can be pasted, and a line without a cost is n
 });
 
 test('the address on a letter fits a QR code, also with a long host', () => {
-  assert.deepEqual([180, 181, 300].map((length) => sturdyQrPattern('x'.repeat(length)).length), [53, 57, 69]);
+  assert.deepEqual(
+    [180, 181, 300].map((length) => sturdyQrPattern('x'.repeat(length)).length),
+    [53, 57, 69],
+  );
 });

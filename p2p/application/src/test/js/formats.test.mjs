@@ -11,6 +11,7 @@ import {
   formatSecond,
   formatsIn,
   parseCents,
+  parseMoment,
   startOfDay,
 } from '#kit/formats.js';
 import { settings } from '#kit/state.js';
@@ -37,6 +38,11 @@ test('money is written without loss, in either language', () => {
 test("a day begins at the organisation's midnight, also when the clocks change", () => {
   assert.equal(startOfDay('2027-03-28'), '2027-03-27T23:00:00.000Z');
   assert.equal(startOfDay('2027-03-28', 1), '2027-03-28T22:00:00.000Z');
+});
+
+test("a typed time is that of the organisation's clocks, also on the day when they change", () => {
+  assert.equal(parseMoment('2027-03-28T01:30'), '2027-03-28T00:30:00.000Z');
+  assert.equal(parseMoment('2027-03-28T09:00'), '2027-03-28T07:00:00.000Z');
 });
 
 test("a time has the organisation's day, and a date stays its day in every zone", () => {

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,7 @@ class TownPollsIT extends TownBrowser {
     }
 
     private String draft(Page page) throws IOException {
+        LocalDate today = town.today();
         go(page, "polls");
         press(page, "New poll|Nieuwe peiling");
         page.fill("[name=name]", TITLE);
@@ -80,8 +82,8 @@ class TownPollsIT extends TownBrowser {
         page.fill("[name=max1]", "2");
         page.fill("[name=budget1]", "30000");
         page.fill("[name=minTurnout]", "2");
-        page.fill("[name=opens]", town.today().plusDays(7) + "T09:00");
-        page.fill("[name=closes]", town.today().plusDays(21) + "T21:00");
+        page.fill("[name=opens]", today.plusDays(7) + "T09:00");
+        page.fill("[name=closes]", today.plusDays(21) + "T21:00");
         press(page, "Save the draft|Concept opslaan");
         look(page, "“Bomen” has no cost|Bij ‘Bomen’ staan geen kosten", "polls-editor");
         page.fill("[name=answers1]", "Speeltuin; 25000\nBankjes; 4000\nBomen; 9000");
@@ -89,11 +91,7 @@ class TownPollsIT extends TownBrowser {
         read(page, "The draft is saved|Het concept is opgeslagen");
         String poll = page.url().replaceFirst(".*id=", "");
         assertThat(town.officer(0).call(new ShowPoll(poll)).outline().closes())
-                .isEqualTo(town.today()
-                        .plusDays(21)
-                        .atTime(21, 0)
-                        .atZone(Town.ZONE)
-                        .toInstant());
+                .isEqualTo(today.plusDays(21).atTime(21, 0).atZone(Town.ZONE).toInstant());
 
         press(page, "Try a sample ballot|Probeer een proefstembiljet");
         page.locator("[name=question-0]").first().check();
@@ -122,6 +120,7 @@ class TownPollsIT extends TownBrowser {
         look(page, "less than the usual 20|minder dan de gebruikelijke 20", "polls-order");
         tick(page, "sure");
         press(page, "Approve|Goedkeuren");
+        read(page, "You have approved this order|U hebt deze opdracht goedgekeurd");
         Patience.await("the proposal", () -> town.query(new HeadOf(poll)).isPresent());
     }
 

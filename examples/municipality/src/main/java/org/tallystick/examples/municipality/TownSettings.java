@@ -71,7 +71,14 @@ public record TownSettings(
         Values values = setup.values();
         String name = given(values, OWN_NAME).orElse(values.text(Application.ORGANISATION));
         return new TownSettings(
-                name, "", values.text(HELP.key()), "", "", "", Optional.empty(), pagesOf(setup.settings()));
+                name,
+                values.text(ADDRESS.key()),
+                values.text(HELP.key()),
+                "",
+                "",
+                "",
+                Optional.empty(),
+                pagesOf(setup.settings()));
     }
 
     private static Optional<String> given(Values values, Option option) {

@@ -1,17 +1,16 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
-import org.tallystick.contracts.poll.PollRecords.Unfinished;
-import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import java.util.ArrayList;
-import org.tallystick.contracts.poll.PollRecords.Head;
 import java.util.List;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.Poll;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.PollRecords.Unfinished;
+import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
 
 /** Consents to each poll that a visitor of the trial proposes, one organisation at a time. Real governors read a poll first. */
 final class MadeUpGovernors {
@@ -46,7 +45,8 @@ final class MadeUpGovernors {
     private void giveNextConsents() {
         for (Head head : town.ledger().query(new Unfinished("")).join()) {
             if (head.phase() == Phase.PROPOSED) {
-                List<String> missing = new ArrayList<>(town.query(new TermsOf(head.poll())).trustees());
+                List<String> missing =
+                        new ArrayList<>(town.query(new TermsOf(head.poll())).trustees());
                 town.query(new SeatsOf(head.poll())).forEach(seat -> missing.remove(seat.organisation()));
                 missing.stream().findFirst().ifPresent(next -> new PollDesk(town).consent(head.poll(), next));
             }

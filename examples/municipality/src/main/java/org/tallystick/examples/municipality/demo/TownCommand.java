@@ -202,6 +202,7 @@ public final class TownCommand implements Callable<Integer> {
                 + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
+        new MadeUpGovernors(town).start();
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = typed.readLine(); line != null; line = typed.readLine()) {
             if (line.strip().equals("takeover")) {

@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.polls;
 
-import org.tallystick.contract.members.MembersContract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -22,6 +21,7 @@ import org.tallystick.ballot.internal.secret.TrusteeSecrets.KeyShare;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Close;
 import org.tallystick.contracts.poll.PollRecords.Head;
@@ -79,9 +79,14 @@ final class BenchPolls {
         ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
         for (String organisation : TRUSTEES) {
             AccountId mayor = new Office("mayor", organisation).account();
-            ledger.decide(List.of(new MembersContract.AdmitOrganisation(organisation), new MembersContract.AdmitAccount(organisation, mayor)));
+            ledger.decide(List.of(
+                    new MembersContract.AdmitOrganisation(organisation),
+                    new MembersContract.AdmitAccount(organisation, mayor)));
             ledger.bench().grant(mayor, Poll.TRUSTEE, organisation);
         }
+        numbers()
+                .forEach(number -> ledger.decide(
+                        List.of(new MembersContract.AdmitAccount(TRUSTEES.get(number - 1), trustee(number)))));
         seeds = new CodeSeeds(folder);
         service = new BenchService(
                 kit,

@@ -137,7 +137,7 @@ export default {
   'forget.title': 'Destruction of the list',
   'forget.codesKept':
     'The server destroys the codes by itself when voting ends. After that no code can be tied to a name, except by ' +
-    'a printed letter.',
+    'a letter or a copy of one.',
   'forget.codesAbsent':
     'This server does not have the codes. If an earlier server had them, its disk must be destroyed.',
   'forget.codesDestroyed':
@@ -152,6 +152,7 @@ export default {
   'withdraw.run': 'Withdraw',
 
   'letters.title': 'Letters',
+  'letters.language': 'Language of the letters',
   'letters.all': 'Letters for all voters',
   'letters.lead':
     'Parts printed: {done} of {parts}. Each letter is a vote, so print with a colleague present. A part can be ' +

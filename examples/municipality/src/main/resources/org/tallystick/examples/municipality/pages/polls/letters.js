@@ -11,10 +11,10 @@ import {
   lines,
   note,
   read,
+  selectField,
   showForPrinting,
   write,
 } from '../kit/kit.js';
-import { languageField } from '../letters/printing.js';
 import { backToPoll, voterSearch } from './parts.js';
 import { pollSheet } from './sheet.js';
 import { t } from './texts.js';
@@ -96,7 +96,7 @@ function printer(terms, choice) {
 export async function drawLetters({ id }) {
   /** @type {[Progress, Log]} */
   const [{ terms }, log] = await Promise.all([read('FollowPoll', { poll: id }), read('ShowPollLetters', { poll: id })]);
-  const language = languageField();
+  const language = selectField(t('letters.language'), 'language', { nl: 'Nederlands', en: 'English' });
   const show = printer(terms, language);
   const cards = [partsCard(id, log, show), lostCard(id, log, show)];
   const isPosted = log.parts.every(({ prints }) => prints.length > 0);

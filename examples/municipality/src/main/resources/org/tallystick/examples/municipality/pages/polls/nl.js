@@ -140,7 +140,7 @@ export default {
   'forget.title': 'Vernietiging van de lijst',
   'forget.codesKept':
     'De server vernietigt de codes zelf zodra het stemmen eindigt. Daarna is geen code meer aan een naam te ' +
-    'koppelen, behalve met een afgedrukte brief.',
+    'koppelen, behalve met een brief of een kopie daarvan.',
   'forget.codesAbsent':
     'Deze server heeft de codes niet. Had een eerdere server ze, dan moet de schijf daarvan worden vernietigd.',
   'forget.codesDestroyed':
@@ -157,6 +157,7 @@ export default {
   'withdraw.run': 'Intrekken',
 
   'letters.title': 'Brieven',
+  'letters.language': 'Taal van de brieven',
   'letters.all': 'Brieven voor alle stemmers',
   'letters.lead':
     'Delen afgedrukt: {done} van {parts}. Elke brief is een stem, dus druk af met een collega erbij. Een deel kan ' +

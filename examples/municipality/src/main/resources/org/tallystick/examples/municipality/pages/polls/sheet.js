@@ -19,6 +19,7 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
   const say = t.in(language);
   const { formatMoment } = formatsIn(language);
   const gateway = town.publicUrl.replace(/app\/$/, '');
+  const { chainId, trust } = session.client;
   const heading = {
     sender: [town.name, town.address],
     recipient: [voter.name, ...voter.address.split(/, (?=[^,]*$)/)],
@@ -31,7 +32,7 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
   };
   const box = el(
     'div.code-box.poll-code',
-    sturdyPicture(letterAddress(gateway, { code, poll, chainId: session.client.chainId })),
+    sturdyPicture(letterAddress(gateway, { code, poll, chainId, recoveries: trust.acceptRecoveries })),
     el(
       'div',
       el('p', el('b', say('sheet.scan'))),

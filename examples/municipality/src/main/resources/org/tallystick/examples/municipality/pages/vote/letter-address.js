@@ -10,10 +10,12 @@
 
 /**
  * @param {string} publicUrl of the town's gateway, such as `https://pas.example.org`
- * @param {{code: string, poll: string, chainId: string}} letter
+ * @param {{code: string, poll: string, chainId: string, recoveries?: string[]}} letter
  */
-export function letterAddress(publicUrl, { code, poll, chainId }) {
-  return `${publicUrl.replace(/\/+$/, '')}/app/vote.html#${new URLSearchParams({ poll, chain: chainId, code })}`;
+export function letterAddress(publicUrl, { code, poll, chainId, recoveries = [] }) {
+  const parameters = new URLSearchParams({ poll, chain: chainId, code });
+  recoveries.forEach((recovery) => parameters.append('recovery', recovery));
+  return `${publicUrl.replace(/\/+$/, '')}/app/vote.html#${parameters}`;
 }
 
 /**
