@@ -118,20 +118,66 @@ function negate({ x, y, z, t }) {
 }
 
 /**
- * Each entry is one power too large, and `start` takes all of these back. So no entry is the identity, whose small
+ * Divides by z, with one inversion for all.
+ * @param {Point[]} points
+ * @returns {{x: bigint, y: bigint}[]}
+ */
+function toAffine(points) {
+  const products = [1n];
+  points.forEach(({ z }, index) => products.push(reduce(products[index] * z)));
+  let inverseOfProduct = curve.power(products[points.length], FIELD - 2n);
+  const affine = [];
+  for (let index = points.length - 1; index >= 0; index--) {
+    const { x, y, z } = points[index];
+    const inverse = reduce(inverseOfProduct * products[index]);
+    inverseOfProduct = reduce(inverseOfProduct * z);
+    affine.push({ x: reduce(x * inverse), y: reduce(y * inverse) });
+  }
+  return affine.reverse();
+}
+
+/** @typedef {{sum: bigint, difference: bigint, product: bigint}} TableEntry a point as `addEntry` needs it */
+
+/**
+ * Each entry is one power too large, and `surplus` takes all of these back. So no entry is the identity, whose small
  * coordinates would make a digit 0 quicker than the others.
  * @param {Point[]} powers
- * @returns {{start: Point, places: Point[][]}} `places` has an entry for each place and digit of a scalar
+ * @returns {{surplus: Point, entries: TableEntry[]}} an entry for each place and digit of a scalar
  */
 function tableOf(powers) {
-  const places = powers.map((power) => {
-    const multiples = [power];
-    while (multiples.length < RADIX) {
+  const multiples = [];
+  for (const power of powers) {
+    multiples.push(power);
+    for (let digit = 1; digit < RADIX; digit++) {
       multiples.push(add(multiples[multiples.length - 1], power));
     }
-    return multiples;
-  });
-  return { start: negate(powers.reduce(add)), places };
+  }
+  const entries = toAffine(multiples).map(({ x, y }) => ({
+    sum: y + x,
+    difference: y - x,
+    product: reduce(2n * curve.CURVE_D * x * y),
+  }));
+  return { surplus: negate(powers.reduce(add)), entries };
+}
+
+/**
+ * `add` for a prepared point, in which a ballot spends most of its time. The coordinates may be negative.
+ * @param {Point} point
+ * @param {TableEntry} entry
+ * @returns {Point}
+ */
+function addEntry({ x, y, z, t }, { sum, difference, product }) {
+  const a = shorten((y - x) * difference);
+  const b = shorten((y + x) * sum);
+  const c = shorten(t * product);
+  const d = z + z;
+  const [e, f, g, h] = [b - a, d - c, d + c, b + a];
+  return { x: (e * f) % FIELD, y: (g * h) % FIELD, z: (f * g) % FIELD, t: (e * h) % FIELD };
+}
+
+/** @param {bigint} product 2^255 is 19 in the field, so its upper half folds into the lower without a division */
+function shorten(product) {
+  return BigInt.asUintN(255, product) + 19n * (product >> 255n);
 }
 
 /** @param {Point} point */
@@ -179,17 +225,8 @@ export class Element {
    * @returns {string[]}
    */
   static encodeAll(elements) {
-    const products = [1n];
-    elements.forEach((element, index) => products.push(reduce(products[index] * element.#point.z)));
-    let inverseOfProduct = curve.power(products[elements.length], FIELD - 2n);
-    const encodings = [];
-    for (let index = elements.length - 1; index >= 0; index--) {
-      const { x, y, z } = elements[index].#point;
-      const inverse = reduce(inverseOfProduct * products[index]);
-      inverseOfProduct = reduce(inverseOfProduct * z);
-      encodings.push(toPaddedHex(reduce(y * inverse) | ((reduce(x * inverse) & 1n) << SIGN_BIT)));
-    }
-    return encodings.reverse();
+    const points = toAffine(elements.map((element) => element.#point));
+    return points.map(({ x, y }) => toPaddedHex(y | ((x & 1n) << SIGN_BIT)));
   }
 
   encode() {
@@ -232,8 +269,9 @@ export class Element {
       return multiplyPowers(this.#powers, scalar);
     }
     this.#table ??= tableOf(this.#powers);
-    const { start, places } = this.#table;
-    return digitsOf(scalar).reduce((sum, digit, place) => add(sum, places[place][digit]), start);
+    const { surplus, entries } = this.#table;
+    const chosen = digitsOf(scalar).map((digit, place) => entries[place * RADIX + digit]);
+    return add(chosen.reduce(addEntry, curve.IDENTITY), surplus);
   }
 }
 
