@@ -199,7 +199,11 @@ class TownVoteIT extends TownBrowser {
         read(page, RECEIVED);
         votes[0]++;
         String neighboursTracker = page.innerText(".tracker");
-        byte[] neighboursProof = download(requests.stream().map(Request::url).filter(url -> url.contains("/proofs/state/")).reduce((earlier, later) -> later).orElseThrow());
+        byte[] neighboursProof = download(requests.stream()
+                .map(Request::url)
+                .filter(url -> url.contains("/proofs/state/"))
+                .reduce((earlier, later) -> later)
+                .orElseThrow());
         int size = sentBallots().iterator().next().size();
 
         requests.clear();
