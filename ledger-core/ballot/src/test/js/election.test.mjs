@@ -24,7 +24,7 @@ test('an election that cannot be used is refused with its reason', async () => {
     [electionBytes(QUESTIONS, { public_key: '00'.repeat(32) }), 'POINT'],
     [electionBytes(QUESTIONS, { uuid: 'short' }), 'MALFORMED'],
     [electionBytes([question(2, 2, 1)]), 'MALFORMED'],
-    [electionBytes([question(2, 1, 1e9)]), 'MALFORMED'],
+    [electionBytes([question(2, 1, 1e9)]), 'TOO_LARGE'],
     [electionBytes([null]), 'MALFORMED'],
     [electionBytes([]), 'MALFORMED'],
     [Buffer.from('[]'), 'MALFORMED'],
