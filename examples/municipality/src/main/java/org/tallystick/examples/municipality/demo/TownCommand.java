@@ -24,6 +24,8 @@ import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
 import org.tallystick.examples.municipality.demo.story.PapersDecade;
 import org.tallystick.examples.municipality.demo.story.PapersPlan;
+import org.tallystick.examples.municipality.demo.story.PollPlan;
+import org.tallystick.examples.municipality.demo.story.PollStory;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
 import org.tallystick.examples.municipality.demo.story.SchoolYear;
 import org.tallystick.examples.municipality.demo.story.StoryFigures;
@@ -54,13 +56,13 @@ public final class TownCommand implements Callable<Integer> {
             names = "--story",
             arity = "0..1",
             fallbackValue = "school",
-            paramLabel = "school|agreements|papers",
-            description = "Lives a school year instead, a year of agreements and care, or ten years of certificates,"
-                    + " documents and anchors."
+            paramLabel = "school|agreements|papers|poll",
+            description = "Lives a school year instead, a year of agreements and care, ten years of certificates,"
+                    + " documents and anchors, or two polls."
                     + " The exit status is 0 if all its figures are sound.")
     private Story story;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Where the story's figures go.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Where the story's figures go. The record of a poll goes to FILE.bel.")
     private Path json;
 
     @Option(names = "--families", paramLabel = "N", description = "Of the school year, 50 to 9,000; by default 2,000.")
@@ -68,6 +70,9 @@ public final class TownCommand implements Callable<Integer> {
 
     @Option(names = "--months", paramLabel = "N", description = "Of the story of papers, 12 to 120; by default 120.")
     private int months = PapersPlan.FULL.months();
+
+    @Option(names = "--percent", paramLabel = "N", description = "Of the polls' codes and ballots, 4 to 100; by default 100.")
+    private int percent = 100;
 
     @Option(
             names = "--bank",
@@ -81,7 +86,8 @@ public final class TownCommand implements Callable<Integer> {
     private enum Story {
         SCHOOL,
         AGREEMENTS,
-        PAPERS
+        PAPERS,
+        POLL
     }
 
     private TownCommand() {}
@@ -110,6 +116,9 @@ public final class TownCommand implements Callable<Integer> {
         } else if (months < 12 || months > PapersPlan.FULL.months()) {
             terminal.println("municipality.sh: --months takes 12 to 120");
             return 2;
+        } else if (percent < PollPlan.MIN_PERCENT || percent > 100) {
+            terminal.println("municipality.sh: --percent takes 4 to 100");
+            return 2;
         }
         logTo(home.resolve(LOG));
         System.out.println("Starting the nodes. Their files and logs are in " + home);
@@ -118,6 +127,10 @@ public final class TownCommand implements Callable<Integer> {
             return report(figures.toJson(), figures.faults());
         } else if (story == Story.PAPERS) {
             StoryFigures figures = PapersDecade.live(home, PapersPlan.ofMonths(months), System.out::println);
+            return report(figures.toJson(), figures.faults());
+        } else if (story == Story.POLL) {
+            Path base = Objects.requireNonNullElse(json, home.resolve("poll"));
+            StoryFigures figures = PollStory.live(home, PollPlan.ofPercent(percent), base, System.out::println);
             return report(figures.toJson(), figures.faults());
         } else if (story == Story.SCHOOL) {
             return liveASchoolYear(home);

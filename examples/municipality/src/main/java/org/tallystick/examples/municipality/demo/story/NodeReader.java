@@ -8,6 +8,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import org.tallystick.api.BlockRef;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
@@ -18,6 +19,14 @@ import org.tallystick.gateway.ReaderStatement;
 record NodeReader(MadeUpTown town, String organisation) {
     private static final Duration SIGN_IN = Duration.ofMinutes(5);
     private static final int TIMEOUT_MILLIS = 60_000;
+
+    /** Whether each node of a town has the same state after the last block. */
+    static boolean rootsEqual(MadeUpTown town) {
+        BlockRef head = town.ledger().head();
+        return town.cast().ids().stream()
+                .map(name -> new NodeReader(town, name).get("/v1/blocks/" + head.height()))
+                .allMatch(block -> block.contains(head.stateRoot().toHex()));
+    }
 
     /** The text at a path, as soon as the node has it. */
     String get(String path) {

@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
@@ -51,6 +52,16 @@ final class PersonalDataSearch {
         if (count > 0) {
             findings.merge(place, count, Long::sum);
         }
+    }
+
+    /** Anything else, such as a request. */
+    void inBytes(String place, Bytes data) {
+        note(place, texts.count(data));
+    }
+
+    /** One file, wherever it lies. */
+    void inFile(String place, Path file) throws IOException {
+        note(place, countInFile(file));
     }
 
     /** All calls, receipts, events and state, and the metrics of each node. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.api.BlockRef;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
@@ -168,14 +167,6 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
                         .mapToInt(row -> row.entry().cases().size())
                         .sum(),
                 (long) scene.plan().careWeeks() * scene.plan().months());
-    }
-
-    /** Whether each node has the same state after the last block. */
-    boolean rootsEqual() {
-        BlockRef head = scene.region().ledger().head();
-        return scene.region().cast().ids().stream()
-                .map(name -> new NodeReader(scene.region(), name).get("/v1/blocks/" + head.height()))
-                .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }
 
     /** Closes the region. Returns how much was found in which place. */

@@ -90,7 +90,7 @@ public final class SchoolYear {
         MoneyFigures money = new MoneyFigures(end.compareBooks(), scene.payday().paid(), books.overspent());
         scene.log().accept("the auditor's findings: " + new AuditorsView(town).findingsByRule());
         hopesOnTheLostServer(end);
-        boolean rootsEqual = end.rootsEqual();
+        boolean rootsEqual = NodeReader.rootsEqual(town);
         scene.log().accept("the books are compared, and a family is erased");
         Map<String, Long> personalData = end.searchPersonalData();
         return new YearFigures(

@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
  * rules out nearly all positions before that lookup.
  */
 final class TextSearch {
-    private static final int SLOT_BITS = 20;
+    private static final int SLOT_BITS = 22;
 
     /** 2^64 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits. */
     private static final long FIBONACCI_MULTIPLIER = 0x9e3779b97f4a7c15L;

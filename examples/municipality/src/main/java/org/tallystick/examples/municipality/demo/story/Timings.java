@@ -2,10 +2,12 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
-/** Measures how long each run of some work takes. For one thread. */
+/** Measures how long each run of some work takes. Safe for use by several threads. */
 final class Timings {
     private final List<Long> nanos = new ArrayList<>();
 
@@ -16,14 +18,24 @@ final class Timings {
         return result;
     }
 
-    void add(Duration taken) {
+    synchronized void add(Duration taken) {
         nanos.add(taken.toNanos());
     }
 
     /** The milliseconds, to a hundredth, within which a percentage of the runs ended; by nearest rank. */
-    double percentile(int percent) {
+    synchronized double percentile(int percent) {
         List<Long> sorted = nanos.stream().sorted().toList();
         int rank = (sorted.size() * percent + 99) / 100;
         return Math.round(sorted.get(rank - 1) / 1e4) / 100.0;
+    }
+
+    /** The usual percentiles and the longest run, in whole milliseconds. */
+    Map<String, Long> summary() {
+        Map<String, Long> millis = new LinkedHashMap<>();
+        for (int percent : List.of(50, 95, 99)) {
+            millis.put("p" + percent, Math.round(percentile(percent)));
+        }
+        millis.put("max", Math.round(percentile(100)));
+        return millis;
     }
 }

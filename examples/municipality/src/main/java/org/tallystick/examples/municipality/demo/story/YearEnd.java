@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.tallystick.api.BlockRef;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
@@ -105,14 +104,6 @@ record YearEnd(Scene scene) {
                         List.of(),
                         town.officer(0).call(new FindFamilies(family.home().number())));
         return number;
-    }
-
-    /** Whether each node has the same state after the last block. */
-    boolean rootsEqual() {
-        BlockRef head = scene.town().ledger().head();
-        return scene.town().cast().ids().stream()
-                .map(name -> new NodeReader(scene.town(), name).get("/v1/blocks/" + head.height()))
-                .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }
 
     /** Closes the town. Returns how much was found in which place. */

@@ -1,0 +1,141 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.RevertedException;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Strangers send false ballots to the relays, and a member sends them straight to the ledger. Safe for use by several threads. */
+final class BallotFlood {
+    /** For each honest ballot, the strangers send this many. */
+    private static final int AT_RELAYS_PER_VOTER = 4;
+
+    /** The member sends one for this many honest ballots. Every node executes each. */
+    private static final int VOTERS_PER_CALL = 4;
+
+    /** The flood sends each of its ballots several times, since making them would take the processor from the nodes. */
+    private static final int VOTERS_PER_SET = 100;
+
+    private static final int CONNECTIONS = 16;
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final String ACCEPTED = "ACCEPTED";
+    private static final String UNANSWERED = "NO_ANSWER";
+
+    private final MadeUpTown town;
+    private final List<URI> relays;
+    private final Map<String, Long> atRelays = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> atLedger = new ConcurrentSkipListMap<>();
+
+    BallotFlood(MadeUpTown town, List<URI> relays) {
+        this.town = town;
+        this.relays = relays;
+    }
+
+    /** Makes false ballots of all kinds for each poll, in proportion to its voters, and with other codes in each round. */
+    List<Poll.Cast> forge(List<StoryPoll> polls, int round, int rounds) {
+        List<Poll.Cast> forged = new ArrayList<>();
+        for (StoryPoll poll : polls) {
+            Poll.Overview rules = town.ledger().query(new Poll.OverviewOf(poll.id())).join();
+            int sets = poll.voters() / rounds / VOTERS_PER_SET + 1;
+            for (int set = round * sets; set < (round + 1) * sets; set++) {
+                for (FalseBallot kind : FalseBallot.values()) {
+                    int number = set * FalseBallot.values().length + kind.ordinal();
+                    forged.add(new Poll.Cast(poll.id(), kind.make(poll, rules, number)));
+                }
+            }
+        }
+        return forged;
+    }
+
+    /** Sends without a pause, as fast as the relays answer. Each ballot goes to one relay after another. */
+    void sendToRelays(List<Poll.Cast> forged, int voters) {
+        inLanes(voters * AT_RELAYS_PER_VOTER, number -> {
+            URI relay = relays.get((number + number / forged.size()) % relays.size());
+            atRelays.merge(post(relay, forged.get(number % forged.size())), 1L, Long::sum);
+        });
+    }
+
+    /** The foundation's account, which is admitted and has quota, calls the contract at its own node. */
+    void sendToLedger(List<Poll.Cast> forged, int voters) {
+        AccountClient member = town.ledger().account(town.governorKey(MadeUpTown.FOUNDATION));
+        inLanes(
+                Math.max(forged.size(), voters / VOTERS_PER_CALL),
+                number -> atLedger.merge(call(member, forged.get(number % forged.size())), 1L, Long::sum));
+    }
+
+    private static void inLanes(int count, IntConsumer send) {
+        Lanes.together(
+                CONNECTIONS,
+                lane -> IntStream.iterate(lane, number -> number < count, number -> number + CONNECTIONS).forEach(send));
+    }
+
+    private static String post(URI relay, Poll.Cast cast) {
+        try {
+            URI address = relay.resolve("/relay/polls/" + cast.poll() + "/ballots");
+            HttpURLConnection http = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+            http.setReadTimeout(TIMEOUT_MILLIS);
+            http.setRequestProperty("content-type", "application/octet-stream");
+            http.setDoOutput(true);
+            try (OutputStream body = http.getOutputStream()) {
+                body.write(cast.ballot().toArray());
+            }
+            if (http.getResponseCode() == HttpURLConnection.HTTP_OK) {
+                return ACCEPTED;
+            }
+            try (InputStream problem = http.getErrorStream()) {
+                return problem == null ? UNANSWERED : reasonIn(Bytes.wrap(problem.readAllBytes()));
+            }
+        } catch (IOException killed) {
+            return UNANSWERED;
+        }
+    }
+
+    private static String reasonIn(Bytes problem) {
+        return JsonMapper.shared().readTree(problem.toArray()).path("reason").asString(UNANSWERED);
+    }
+
+    private static String call(AccountClient member, Poll.Cast cast) {
+        try {
+            member.call(cast).join().resultOrThrow();
+            return ACCEPTED;
+        } catch (RevertedException e) {
+            return e.reason()
+                    .map(reason -> reason instanceof Poll.Invalid invalid
+                            ? invalid.fault().name()
+                            : reason.getClass().getSimpleName())
+                    .orElse("Reverted");
+        } catch (LedgerException notFinal) {
+            return UNANSWERED;
+        }
+    }
+
+    void report(StoryFigures figures) {
+        figures.mustReach("false_ballots_at_relays", answered(atRelays), 1);
+        figures.mustReach("false_ballots_at_ledger", answered(atLedger), 1);
+        figures.mustBeZero(
+                "false_ballots_accepted", atRelays.getOrDefault(ACCEPTED, 0L) + atLedger.getOrDefault(ACCEPTED, 0L));
+        figures.note("answers_of_relays", new TreeMap<>(atRelays));
+        figures.note("answers_of_ledger", new TreeMap<>(atLedger));
+    }
+
+    private static long answered(Map<String, Long> answers) {
+        return answers.values().stream().mapToLong(Long::longValue).sum() - answers.getOrDefault(UNANSWERED, 0L);
+    }
+}

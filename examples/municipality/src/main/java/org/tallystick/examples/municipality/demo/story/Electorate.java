@@ -1,0 +1,108 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.tallystick.ballot.RelayVoter;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.LightClient;
+
+/** The residents vote over HTTP as their page does, and believe only proofs. Safe for use by several threads. */
+final class Electorate {
+    /** How many vote at the same time. */
+    private static final int AT_ONCE = 64;
+
+    private final List<RelayVoter> routes = new ArrayList<>();
+    private final Timings times = new Timings();
+    private final AtomicInteger repeats = new AtomicInteger();
+
+    /** A resident, by the place of her letter. */
+    record Elector(StoryPoll poll, int number) {}
+
+    /** Each relay is the first choice of some voters. */
+    Electorate(List<URI> relays, LightClient ledger) {
+        List<URI> order = new ArrayList<>(relays);
+        while (routes.size() < relays.size()) {
+            routes.add(new RelayVoter(order, ledger));
+            Collections.rotate(order, 1);
+        }
+    }
+
+    /** Those who vote in one of some rounds, counted from 0. The first voter of each poll is in none. */
+    static Queue<Elector> ofRound(List<StoryPoll> polls, int round, int rounds) {
+        List<Elector> due = new ArrayList<>();
+        for (StoryPoll poll : polls) {
+            int later = poll.voters() - 1;
+            IntStream.rangeClosed(later * round / rounds + 1, later * (round + 1) / rounds)
+                    .forEach(number -> due.add(new Elector(poll, number)));
+        }
+        Collections.shuffle(due, new Random(round));
+        return new ConcurrentLinkedQueue<>(due);
+    }
+
+    /** Empties the queue, and returns when each has her proof. */
+    void vote(Queue<Elector> waiting) {
+        try {
+            Lanes.together(Math.min(AT_ONCE, waiting.size() / 4 + 1), lane -> {
+                for (Elector next = waiting.poll(); next != null; next = waiting.poll()) {
+                    vote(next);
+                }
+            });
+        } finally {
+            waiting.clear(); // others wait for the queue to shrink
+        }
+    }
+
+    /** Throws if the relays refuse her. */
+    void vote(Elector voter) {
+        Visit visit = new Visit(voter);
+        times.of(() -> {
+            Patience.await("the proof of a ballot", visit::press);
+            return visit;
+        });
+        voter.poll().count(voter.number());
+    }
+
+    void report(StoryFigures figures) {
+        figures.note("vote_ms", times.summary());
+        figures.note("votes_sent_again", repeats.get());
+    }
+
+    /** One voter at the page. If no relay gives a proof she presses the button again, which sends the same ballot. */
+    private final class Visit {
+        private final Elector voter;
+        private Optional<Bytes> ballot = Optional.empty();
+
+        Visit(Elector voter) {
+            this.voter = voter;
+        }
+
+        boolean press() {
+            StoryPoll poll = voter.poll();
+            RelayVoter route = routes.get(voter.number() % routes.size());
+            try {
+                Poll.Overview proven = route.prove(poll.id());
+                if (ballot.isEmpty()) {
+                    List<List<Integer>> choices = List.of(poll.choiceOf(voter.number()));
+                    ballot = Optional.of(RelayVoter.seal(proven, poll.codeOf(voter.number()), choices));
+                }
+                route.cast(proven, ballot.orElseThrow());
+                return true;
+            } catch (IOException unproven) {
+                repeats.incrementAndGet();
+                return false;
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.tallystick.application.Secrets;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.ballot.RelayVoter;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.model.Bytes;
+
+/** The kinds of ballots that must never count. */
+enum FalseBallot {
+    /** Random bytes of the right length. */
+    NOISE,
+    /** A valid ballot without its last byte. */
+    CUT,
+    /** A valid ballot of an invented code. */
+    UNLISTED,
+    /** A valid ballot with one bit of a ciphertext changed. */
+    ALTERED,
+    /** Answers under the public credential of a resident who is yet to vote, in the hope of locking her out. */
+    IMPERSONATING,
+    /** Signed with a listed code, but with one choice more than the question allows. */
+    TOO_MANY_CHOICES,
+    /** Signed with a listed code, but encrypted for another key. */
+    OTHER_KEY,
+    /** A valid ballot of the first voter, who has voted. */
+    SECOND;
+
+    private static final int WORD = 32;
+
+    /**
+     * Makes one for a poll with one question.
+     *
+     * @param number from 0; others give other codes
+     */
+    Bytes make(StoryPoll poll, Poll.Overview rules, int number) {
+        String unused = poll.unusedCode(number);
+        return switch (this) {
+            case NOISE -> noise(valid(rules, unused).size(), number);
+            case CUT -> withoutLastByte(valid(rules, unused));
+            case UNLISTED -> valid(rules, Registrar.code(Secrets.random()));
+            case ALTERED -> Verdicts.damaged(valid(rules, unused), 2 * WORD - 1);
+            case IMPERSONATING -> withCredentialOf(valid(rules, poll.codeOf(poll.voters() - 1)), valid(rules, unused));
+            case TOO_MANY_CHOICES -> valid(withOneChoiceMore(rules), unused);
+            case OTHER_KEY -> valid(withOtherKey(rules), unused);
+            case SECOND -> valid(rules, poll.codeOf(0));
+        };
+    }
+
+    /** Chooses as many options as the rules allow. */
+    private static Bytes valid(Poll.Overview rules, String code) {
+        int max = rules.terms().questions().get(0).max();
+        return RelayVoter.seal(rules, code, List.of(IntStream.range(0, max).boxed().toList()));
+    }
+
+    private static Bytes noise(int size, int seed) {
+        byte[] bytes = new byte[size];
+        new Random(seed).nextBytes(bytes);
+        return Bytes.wrap(bytes);
+    }
+
+    private static Bytes withoutLastByte(Bytes ballot) {
+        return ballot.slice(0, ballot.size() - 1);
+    }
+
+    private static Bytes withCredentialOf(Bytes victim, Bytes ballot) {
+        byte[] bytes = ballot.toArray();
+        System.arraycopy(victim.toArray(), 0, bytes, 0, WORD);
+        return Bytes.wrap(bytes);
+    }
+
+    /** Both limits move, so that the ballot keeps its length. */
+    private static Poll.Overview withOneChoiceMore(Poll.Overview rules) {
+        Poll.Terms terms = rules.terms();
+        Poll.QuestionTerms asked = terms.questions().get(0);
+        Poll.QuestionTerms wished =
+                new Poll.QuestionTerms(asked.text(), asked.min() + 1, asked.max() + 1, asked.blank(), asked.budget());
+        Poll.Terms bent = new Poll.Terms(
+                terms.poll(), terms.organiser(), terms.name(), terms.description(), List.of(wished), terms.options(),
+                terms.opens(), terms.closes(), terms.minTurnout(), terms.trustees(), terms.threshold(), terms.credentials());
+        return new Poll.Overview(rules.head(), bent, rules.election());
+    }
+
+    private static Poll.Overview withOtherKey(Poll.Overview rules) {
+        Group group = Group.unmetered();
+        Poll.FixedElection real = rules.election().orElseThrow();
+        Poll.FixedElection bent =
+                new Poll.FixedElection(real.version(), real.json(), group.encode(group.generator()), real.fixed());
+        return new Poll.Overview(rules.head(), rules.terms(), Optional.of(bent));
+    }
+}

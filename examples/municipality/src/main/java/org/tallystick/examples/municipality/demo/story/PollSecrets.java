@@ -1,0 +1,68 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.model.Bytes;
+
+/** Knows where nodes keep the seeds of polls, and gathers all that must be found nowhere. For one thread. */
+final class PollSecrets {
+    /** The folder of a trustee's seeds, in its node's directory. */
+    static final String OF_TRUSTEE = "seeds";
+
+    /** The folder of the seeds from which the codes follow, in the town's. */
+    static final String OF_REGISTRAR = "poll-seeds";
+
+    private final TextSearch sought;
+    private int seeds;
+
+    /** @param names beside those on the letters */
+    PollSecrets(List<String> names, List<PollLetter> letters) {
+        this.sought = new TextSearch(
+                Stream.concat(names.stream(), letters.stream().flatMap(PollSecrets::textsOf)).toList());
+    }
+
+    private static Stream<String> textsOf(PollLetter letter) {
+        String street = letter.voter().address().split(",", 2)[0];
+        return Stream.of(letter.code(), letter.code().replace("-", ""), letter.voter().name(), street);
+    }
+
+    /** Reads the seeds that a node has now, to look for each as it is stored and in hexadecimal. */
+    void readSeeds(Path home) throws IOException {
+        for (Path file : filesOfSeeds(home)) {
+            if (file.toString().endsWith(".seed")) {
+                Bytes seed = Bytes.wrap(Files.readAllBytes(file));
+                sought.add(seed);
+                sought.add(Bytes.utf8(seed.toHex()));
+                seeds++;
+            }
+        }
+    }
+
+    /** How many have been read. */
+    int seeds() {
+        return seeds;
+    }
+
+    /** A new search for all of it. */
+    PersonalDataSearch search() {
+        return new PersonalDataSearch(sought);
+    }
+
+    /** The seeds of a node, with their notes and drafts. */
+    static List<Path> filesOfSeeds(Path home) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path folder : List.of(home.resolve(OF_TRUSTEE), home.resolve(OF_REGISTRAR))) {
+            if (Files.isDirectory(folder)) {
+                try (Stream<Path> listed = Files.list(folder)) {
+                    listed.forEach(files::add);
+                }
+            }
+        }
+        return files;
+    }
+}

@@ -1,0 +1,84 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+import org.tallystick.contracts.poll.Question;
+import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+
+/** An open poll with one question: who votes, for what, and the story's own count. Safe for use by several threads. */
+final class StoryPoll {
+    private final String name;
+    private final String id;
+    private final Question question;
+    private final List<PollLetter> letters;
+    private final int voters;
+    private final AtomicInteger cast = new AtomicInteger();
+    private final AtomicLongArray votes;
+
+    /**
+     * @param name in the figures
+     * @param voters the holders of the first letters, who all vote
+     */
+    StoryPoll(String name, String id, Question question, List<PollLetter> letters, int voters) {
+        this.name = name;
+        this.id = id;
+        this.question = question;
+        this.letters = List.copyOf(letters);
+        this.voters = voters;
+        this.votes = new AtomicLongArray(question.options().size());
+    }
+
+    String name() {
+        return name;
+    }
+
+    String id() {
+        return id;
+    }
+
+    List<PollLetter> letters() {
+        return letters;
+    }
+
+    int voters() {
+        return voters;
+    }
+
+    /** Of a voter, counted from 0. */
+    String codeOf(int voter) {
+        return letters.get(voter).code();
+    }
+
+    /** The code of a resident who stays away; any number from 0 on gives one. */
+    String unusedCode(int number) {
+        return codeOf(voters + number % (letters.size() - voters));
+    }
+
+    /** The places of the options that a voter chooses; the same each time. */
+    List<Integer> choiceOf(int voter) {
+        Random random = new Random(codeOf(voter).hashCode());
+        List<Integer> options = new ArrayList<>(IntStream.range(0, votes.length()).boxed().toList());
+        Collections.shuffle(options, random);
+        return List.copyOf(options.subList(0, random.nextInt(question.min(), question.max() + 1)));
+    }
+
+    /** Notes that a voter has the proof of her ballot. */
+    void count(int voter) {
+        choiceOf(voter).forEach(votes::incrementAndGet);
+        cast.incrementAndGet();
+    }
+
+    int cast() {
+        return cast.get();
+    }
+
+    /** For each option. */
+    List<Long> ownCount() {
+        return IntStream.range(0, votes.length()).mapToObj(votes::get).toList();
+    }
+}

@@ -1,0 +1,76 @@
+package org.tallystick.examples.municipality.demo.story;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
+
+/** The time in which the polls are open. In each round residents vote, false ballots pour in, a till sells, and a node is killed. */
+record VotingRounds(MadeUpTown town, Electorate electorate, BallotFlood flood, TillTraffic till, Consumer<String> log) {
+    /** Its trustee's seeds are deleted, so that the result needs each of the other three. */
+    static final String FORGETFUL = MadeUpTown.NEIGHBOUR;
+
+    /** One for each round. Each is a validator, a relay and a trustee, and has a process of its own. */
+    static final List<String> VICTIMS = List.of(FORGETFUL, MadeUpTown.TOWN, MadeUpTown.AUDITOR);
+
+    /** Returns when all have voted, and all nodes run again. */
+    void live(List<StoryPoll> polls, StoryFigures figures) {
+        polls.forEach(poll -> electorate.vote(new Elector(poll, 0))); // the flood has second ballots of these
+        List<Double> restarts = new ArrayList<>();
+        for (int round = 0; round < VICTIMS.size(); round++) {
+            String victim = VICTIMS.get(round);
+            Queue<Elector> waiting = Electorate.ofRound(polls, round, VICTIMS.size());
+            int voters = waiting.size();
+            List<Poll.Cast> forged = flood.forge(polls, round, VICTIMS.size());
+            List<Runnable> atOnce = List.of(
+                    () -> electorate.vote(waiting),
+                    () -> flood.sendToRelays(forged, voters),
+                    () -> flood.sendToLedger(forged, voters),
+                    () -> till.sellUntil(waiting::isEmpty),
+                    () -> restarts.add(killAndRestart(victim, waiting, voters)));
+            Lanes.forEach(atOnce, Runnable::run);
+            log.accept(polls.stream().mapToInt(StoryPoll::cast).sum() + " voters have the proof of their ballot");
+        }
+        figures.note("nodes_killed", restarts.size());
+        figures.note("restart_s", restarts);
+        electorate.report(figures);
+        flood.report(figures);
+        till.report(figures);
+    }
+
+    /** Kills a node when a third of the voters have begun, and starts it at half. Returns the seconds until it has caught up. */
+    private double killAndRestart(String victim, Queue<Elector> waiting, int voters) {
+        Patience.await("a third of the voters", () -> waiting.size() <= voters * 2 / 3);
+        town.stop(victim);
+        log.accept("the node of the " + victim + " is killed");
+        if (victim.equals(FORGETFUL)) {
+            deleteSeeds(town.home(victim));
+        }
+        Patience.await("half of the voters", () -> waiting.size() <= voters / 2);
+        Stopwatch restart = new Stopwatch();
+        town.start(victim);
+        new NodeReader(town, victim).get("/v1/blocks/" + town.ledger().head().height());
+        log.accept("it is back after " + restart.seconds() + " s");
+        return restart.seconds();
+    }
+
+    private void deleteSeeds(Path home) {
+        try {
+            for (Path file : PollSecrets.filesOfSeeds(home)) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        log.accept("its trustee's seeds are deleted");
+    }
+}
