@@ -222,7 +222,7 @@ public final class AgreementYear {
         figures.mustBeZero(
                 "wrong_reasons",
                 tried.stream().filter(input -> !input.isRight()).count());
-        boolean rootsEqual = reckoning.rootsEqual();
+        boolean rootsEqual = NodeReader.rootsEqual(scene.region());
         figures.judge("roots_equal", rootsEqual, rootsEqual);
         figures.note("blocks", region.ledger().head().height());
         scene.log().accept("the books are compared, and each invoice is checked");

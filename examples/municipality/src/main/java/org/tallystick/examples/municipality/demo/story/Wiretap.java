@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,7 +43,7 @@ final class Wiretap implements AutoCloseable {
         return URI.create("http://" + server.getHost() + ":" + listener.getLocalPort());
     }
 
-    /** For each connection so far, all that has been passed on to the server. */
+    /** For each connection so far, all that the client has sent. */
     List<Bytes> sent() {
         return connections.stream().map(sent -> Bytes.wrap(sent.toByteArray())).toList();
     }
@@ -79,11 +80,17 @@ final class Wiretap implements AutoCloseable {
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 sent.write(buffer, 0, count);
-                out.write(buffer, 0, count);
+                out.write(readdressed(new String(buffer, 0, count, StandardCharsets.ISO_8859_1)));
             }
         } catch (IOException ended) {
             // One side has closed the connection.
         }
+    }
+
+    /** A gateway refuses a request for another host. Clients write the head of a request in one piece. */
+    private byte[] readdressed(String piece) {
+        return piece.replace("Host: " + address().getAuthority(), "Host: " + server.getAuthority())
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Takes no more connections. */
