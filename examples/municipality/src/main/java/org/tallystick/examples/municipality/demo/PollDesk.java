@@ -45,7 +45,7 @@ public final class PollDesk {
     public static final String DISTRICT = "Oosterpark";
 
     private static final List<String> SURNAMES =
-            List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smit", "Pinas");
+            List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smits", "Pinas");
 
     /** Three residents share a house. */
     private static final int HOUSEHOLD = 3;
@@ -185,9 +185,13 @@ public final class PollDesk {
 
     /** An officer prints all letters, which can be done three times. Returns their codes. */
     public List<String> print(String poll) {
+        return letters(poll).stream().map(PollLetter::code).toList();
+    }
+
+    /** The same, with names and addresses. */
+    public List<PollLetter> letters(String poll) {
         return town.officer(0).call(new ShowPollLetters(poll)).parts().stream()
                 .flatMap(part -> town.officer(0).call(new PrintPollLetters(poll, part.part())).stream())
-                .map(PollLetter::code)
                 .toList();
     }
 

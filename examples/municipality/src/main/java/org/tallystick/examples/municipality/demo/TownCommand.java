@@ -62,7 +62,10 @@ public final class TownCommand implements Callable<Integer> {
                     + " The exit status is 0 if all its figures are sound.")
     private Story story;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Where the story's figures go. The record of a poll goes to FILE.bel.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Where the story's figures go. The record of a poll goes to FILE.bel.")
     private Path json;
 
     @Option(names = "--families", paramLabel = "N", description = "Of the school year, 50 to 9,000; by default 2,000.")
@@ -71,7 +74,10 @@ public final class TownCommand implements Callable<Integer> {
     @Option(names = "--months", paramLabel = "N", description = "Of the story of papers, 12 to 120; by default 120.")
     private int months = PapersPlan.FULL.months();
 
-    @Option(names = "--percent", paramLabel = "N", description = "Of the polls' codes and ballots, 4 to 100; by default 100.")
+    @Option(
+            names = "--percent",
+            paramLabel = "N",
+            description = "Of the polls' codes and ballots, 4 to 100; by default 100.")
     private int percent = 100;
 
     @Option(

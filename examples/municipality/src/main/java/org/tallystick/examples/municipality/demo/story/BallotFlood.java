@@ -15,7 +15,10 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.RevertedException;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.model.Bytes;
@@ -49,15 +52,16 @@ final class BallotFlood {
     }
 
     /** Makes false ballots of all kinds for each poll, in proportion to its voters, and with other codes in each round. */
-    List<Poll.Cast> forge(List<StoryPoll> polls, int round, int rounds) {
-        List<Poll.Cast> forged = new ArrayList<>();
+    List<Cast> forge(List<StoryPoll> polls, int round, int rounds) {
+        List<Cast> forged = new ArrayList<>();
         for (StoryPoll poll : polls) {
-            Poll.Overview rules = town.ledger().query(new Poll.OverviewOf(poll.id())).join();
+            Overview rules =
+                    town.ledger().query(new OverviewOf(poll.id())).join();
             int sets = poll.voters() / rounds / VOTERS_PER_SET + 1;
             for (int set = round * sets; set < (round + 1) * sets; set++) {
                 for (FalseBallot kind : FalseBallot.values()) {
                     int number = set * FalseBallot.values().length + kind.ordinal();
-                    forged.add(new Poll.Cast(poll.id(), kind.make(poll, rules, number)));
+                    forged.add(new Cast(poll.id(), kind.make(poll, rules, number)));
                 }
             }
         }
@@ -65,7 +69,7 @@ final class BallotFlood {
     }
 
     /** Sends without a pause, as fast as the relays answer. Each ballot goes to one relay after another. */
-    void sendToRelays(List<Poll.Cast> forged, int voters) {
+    void sendToRelays(List<Cast> forged, int voters) {
         inLanes(voters * AT_RELAYS_PER_VOTER, number -> {
             URI relay = relays.get((number + number / forged.size()) % relays.size());
             atRelays.merge(post(relay, forged.get(number % forged.size())), 1L, Long::sum);
@@ -73,7 +77,7 @@ final class BallotFlood {
     }
 
     /** The foundation's account, which is admitted and has quota, calls the contract at its own node. */
-    void sendToLedger(List<Poll.Cast> forged, int voters) {
+    void sendToLedger(List<Cast> forged, int voters) {
         AccountClient member = town.ledger().account(town.governorKey(MadeUpTown.FOUNDATION));
         inLanes(
                 Math.max(forged.size(), voters / VOTERS_PER_CALL),
@@ -83,10 +87,11 @@ final class BallotFlood {
     private static void inLanes(int count, IntConsumer send) {
         Lanes.together(
                 CONNECTIONS,
-                lane -> IntStream.iterate(lane, number -> number < count, number -> number + CONNECTIONS).forEach(send));
+                lane -> IntStream.iterate(lane, number -> number < count, number -> number + CONNECTIONS)
+                        .forEach(send));
     }
 
-    private static String post(URI relay, Poll.Cast cast) {
+    private static String post(URI relay, Cast cast) {
         try {
             URI address = relay.resolve("/relay/polls/" + cast.poll() + "/ballots");
             HttpURLConnection http = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
@@ -111,13 +116,13 @@ final class BallotFlood {
         return JsonMapper.shared().readTree(problem.toArray()).path("reason").asString(UNANSWERED);
     }
 
-    private static String call(AccountClient member, Poll.Cast cast) {
+    private static String call(AccountClient member, Cast cast) {
         try {
             member.call(cast).join().resultOrThrow();
             return ACCEPTED;
         } catch (RevertedException e) {
             return e.reason()
-                    .map(reason -> reason instanceof Poll.Invalid invalid
+                    .map(reason -> reason instanceof Invalid invalid
                             ? invalid.fault().name()
                             : reason.getClass().getSimpleName())
                     .orElse("Reverted");

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.tallystick.ballot.RelayVoter;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.model.Bytes;
@@ -92,7 +92,7 @@ final class Electorate {
             StoryPoll poll = voter.poll();
             RelayVoter route = routes.get(voter.number() % routes.size());
             try {
-                Poll.Overview proven = route.prove(poll.id());
+                Overview proven = route.prove(poll.id());
                 if (ballot.isEmpty()) {
                     List<List<Integer>> choices = List.of(poll.choiceOf(voter.number()));
                     ballot = Optional.of(RelayVoter.seal(proven, poll.codeOf(voter.number()), choices));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -65,7 +66,7 @@ record ExportedPoll(StoryPoll poll, Path archive, Path proof) {
             return Optional.of(((VerificationResult.Rejected) result).message());
         }
         try {
-            return valid.differenceFrom(verified.answer(new Poll(), new Poll.OverviewOf(poll.id())));
+            return valid.differenceFrom(verified.answer(new Poll(), new OverviewOf(poll.id())));
         } catch (ContractRevert e) {
             return Optional.of("the proof says that there is no such poll");
         }

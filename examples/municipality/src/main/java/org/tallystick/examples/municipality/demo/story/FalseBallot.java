@@ -8,7 +8,10 @@ import org.tallystick.application.Secrets;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.RelayVoter;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.model.Bytes;
 
 /** The kinds of ballots that must never count. */
@@ -37,7 +40,7 @@ enum FalseBallot {
      *
      * @param number from 0; others give other codes
      */
-    Bytes make(StoryPoll poll, Poll.Overview rules, int number) {
+    Bytes make(StoryPoll poll, Overview rules, int number) {
         String unused = poll.unusedCode(number);
         return switch (this) {
             case NOISE -> noise(valid(rules, unused).size(), number);
@@ -52,9 +55,10 @@ enum FalseBallot {
     }
 
     /** Chooses as many options as the rules allow. */
-    private static Bytes valid(Poll.Overview rules, String code) {
+    private static Bytes valid(Overview rules, String code) {
         int max = rules.terms().questions().get(0).max();
-        return RelayVoter.seal(rules, code, List.of(IntStream.range(0, max).boxed().toList()));
+        return RelayVoter.seal(
+                rules, code, List.of(IntStream.range(0, max).boxed().toList()));
     }
 
     private static Bytes noise(int size, int seed) {
@@ -74,22 +78,32 @@ enum FalseBallot {
     }
 
     /** Both limits move, so that the ballot keeps its length. */
-    private static Poll.Overview withOneChoiceMore(Poll.Overview rules) {
-        Poll.Terms terms = rules.terms();
-        Poll.QuestionTerms asked = terms.questions().get(0);
-        Poll.QuestionTerms wished =
-                new Poll.QuestionTerms(asked.text(), asked.min() + 1, asked.max() + 1, asked.blank(), asked.budget());
-        Poll.Terms bent = new Poll.Terms(
-                terms.poll(), terms.organiser(), terms.name(), terms.description(), List.of(wished), terms.options(),
-                terms.opens(), terms.closes(), terms.minTurnout(), terms.trustees(), terms.threshold(), terms.credentials());
-        return new Poll.Overview(rules.head(), bent, rules.election());
+    private static Overview withOneChoiceMore(Overview rules) {
+        Terms terms = rules.terms();
+        QuestionTerms asked = terms.questions().get(0);
+        QuestionTerms wished =
+                new QuestionTerms(asked.text(), asked.min() + 1, asked.max() + 1, asked.blank(), asked.budget());
+        Terms bent = new Terms(
+                terms.poll(),
+                terms.organiser(),
+                terms.name(),
+                terms.description(),
+                List.of(wished),
+                terms.options(),
+                terms.opens(),
+                terms.closes(),
+                terms.minTurnout(),
+                terms.trustees(),
+                terms.threshold(),
+                terms.credentials());
+        return new Overview(rules.head(), bent, rules.election());
     }
 
-    private static Poll.Overview withOtherKey(Poll.Overview rules) {
+    private static Overview withOtherKey(Overview rules) {
         Group group = Group.unmetered();
-        Poll.FixedElection real = rules.election().orElseThrow();
-        Poll.FixedElection bent =
-                new Poll.FixedElection(real.version(), real.json(), group.encode(group.generator()), real.fixed());
-        return new Poll.Overview(rules.head(), rules.terms(), Optional.of(bent));
+        FixedElection real = rules.election().orElseThrow();
+        FixedElection bent =
+                new FixedElection(real.version(), real.json(), group.encode(group.generator()), real.fixed());
+        return new Overview(rules.head(), rules.terms(), Optional.of(bent));
     }
 }

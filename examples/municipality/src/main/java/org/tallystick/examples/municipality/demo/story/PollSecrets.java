@@ -22,13 +22,15 @@ final class PollSecrets {
 
     /** @param names beside those on the letters */
     PollSecrets(List<String> names, List<PollLetter> letters) {
-        this.sought = new TextSearch(
-                Stream.concat(names.stream(), letters.stream().flatMap(PollSecrets::textsOf)).toList());
+        this.sought =
+                new TextSearch(Stream.concat(names.stream(), letters.stream().flatMap(PollSecrets::textsOf))
+                        .toList());
     }
 
     private static Stream<String> textsOf(PollLetter letter) {
         String street = letter.voter().address().split(",", 2)[0];
-        return Stream.of(letter.code(), letter.code().replace("-", ""), letter.voter().name(), street);
+        return Stream.of(
+                letter.code(), letter.code().replace("-", ""), letter.voter().name(), street);
     }
 
     /** Reads the seeds that a node has now, to look for each as it is stored and in hexadecimal. */

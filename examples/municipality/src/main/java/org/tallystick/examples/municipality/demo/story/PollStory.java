@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.demo.Cast;
 import org.tallystick.examples.municipality.demo.Lanes;
@@ -47,8 +50,14 @@ public final class PollStory {
                     1,
                     5,
                     "Welke plannen krijgen geld?",
-                    IntStream.rangeClosed(1, 30).mapToObj(number -> "Plan " + number).toList())
-            .within(100 * PLAN_CENTS, LongStream.rangeClosed(1, 30).mapToObj(size -> size * PLAN_CENTS).toList());
+                    IntStream.rangeClosed(1, 30)
+                            .mapToObj(number -> "Plan " + number)
+                            .toList())
+            .within(
+                    100 * PLAN_CENTS,
+                    LongStream.rangeClosed(1, 30)
+                            .mapToObj(size -> size * PLAN_CENTS)
+                            .toList());
 
     private final MadeUpTown town;
     private final PollDesk desk;
@@ -73,7 +82,8 @@ public final class PollStory {
     public static StoryFigures live(Path directory, PollPlan plan, Path base, Consumer<String> reader)
             throws IOException {
         Stopwatch duration = new Stopwatch();
-        Consumer<String> log = line -> reader.accept(String.format(Locale.ROOT, "%5.0f s  %s", duration.seconds(), line));
+        Consumer<String> log =
+                line -> reader.accept(String.format(Locale.ROOT, "%5.0f s  %s", duration.seconds(), line));
         try (MadeUpTown town = new MadeUpTown(directory, Cast.BENEFITS_ONLY, Set.copyOf(VotingRounds.VICTIMS))) {
             town.open(step -> {});
             log.accept("four validators run, each with a relay and a trustee");
@@ -131,25 +141,30 @@ public final class PollStory {
     }
 
     private StoryPoll print(String name, String id, int voters) {
-        return new StoryPoll(name, id, town.query(new Poll.TermsOf(id)).asked().get(0), desk.letters(id), voters);
+        return new StoryPoll(name, id, town.query(new TermsOf(id)).asked().get(0), desk.letters(id), voters);
     }
 
     /** Each poll has a seed at each trustee, and one at the registrar. */
     private PollSecrets gatherSecrets(List<StoryPoll> polls, TillTraffic till) throws IOException {
         PollSecrets secrets = new PollSecrets(
-                Stream.concat(MadeUpTown.OFFICERS.stream(), till.personalData().stream()).toList(),
+                Stream.concat(MadeUpTown.OFFICERS.stream(), till.personalData().stream())
+                        .toList(),
                 polls.stream().flatMap(poll -> poll.letters().stream()).toList());
         for (String organisation : town.cast().ids()) {
             secrets.readSeeds(town.home(organisation));
         }
-        figures.mustReach("seeds_sought", secrets.seeds(), polls.size() * (town.cast().ids().size() + 1L));
+        figures.mustReach(
+                "seeds_sought",
+                secrets.seeds(),
+                polls.size() * (town.cast().ids().size() + 1L));
         return secrets;
     }
 
     private void vote(List<StoryPoll> polls, TillTraffic till, PersonalDataSearch search) throws IOException {
         List<Wiretap> taps = desk.relays().stream().map(Wiretap::new).toList();
         try {
-            Electorate electorate = new Electorate(taps.stream().map(Wiretap::address).toList(), stranger);
+            Electorate electorate =
+                    new Electorate(taps.stream().map(Wiretap::address).toList(), stranger);
             new VotingRounds(town, electorate, new BallotFlood(town, desk.relays()), till, log).live(polls, figures);
         } finally {
             for (Wiretap tap : taps) {
@@ -158,7 +173,10 @@ public final class PollStory {
         }
         List<Bytes> requests = taps.stream().flatMap(tap -> tap.sent().stream()).toList();
         requests.forEach(request -> search.inBytes("requests", request));
-        figures.mustReach("requests_searched", requests.size(), polls.stream().mapToInt(StoryPoll::cast).sum());
+        figures.mustReach(
+                "requests_searched",
+                requests.size(),
+                polls.stream().mapToInt(StoryPoll::cast).sum());
     }
 
     /** Moves the clock to the end of each poll at once. Returns the seconds from each poll's end to its result. */
@@ -172,14 +190,18 @@ public final class PollStory {
             desk.await(poll.id(), Phase.COUNTED);
             seconds.put(poll, Duration.between(ends.get(poll), town.now()).toMillis() / 100 / 10.0);
         });
-        List<String> decrypting = polls.stream().flatMap(this::trusteesOfResult).distinct().sorted().toList();
+        List<String> decrypting = polls.stream()
+                .flatMap(this::trusteesOfResult)
+                .distinct()
+                .sorted()
+                .toList();
         figures.judge("decrypted_by", decrypting, !decrypting.contains(VotingRounds.FORGETFUL));
         log.accept("both results are announced, from the decryptions of " + decrypting);
         return seconds;
     }
 
     private Stream<String> trusteesOfResult(StoryPoll poll) {
-        Poll.Overview counted = town.query(new Poll.OverviewOf(poll.id()));
+        Overview counted = town.query(new OverviewOf(poll.id()));
         return counted.head().result().orElseThrow().trustees().stream()
                 .map(number -> counted.terms().trustees().get(number - 1));
     }
@@ -188,11 +210,16 @@ public final class PollStory {
     private void forget(List<StoryPoll> polls) {
         Patience.await("the end of all seeds", () -> seedFilesLeft() == 0);
         figures.mustBeZero("seed_files_left", seedFilesLeft());
-        List<Instant> terms = polls.stream().map(poll -> follow(poll).namesKeptUntil().orElseThrow()).toList();
+        List<Instant> terms = polls.stream()
+                .map(poll -> follow(poll).namesKeptUntil().orElseThrow())
+                .toList();
         town.advance(Duration.between(town.now(), Collections.max(terms)));
-        Patience.await("the receipts for the lists", () -> polls.stream().map(this::follow).allMatch(PollStory::isErased));
+        Patience.await(
+                "the receipts for the lists",
+                () -> polls.stream().map(this::follow).allMatch(PollStory::isErased));
         long left = polls.stream()
-                .filter(poll -> town.officer(0).call(new ShowVoterRoll(poll.id())).isPresent())
+                .filter(poll ->
+                        town.officer(0).call(new ShowVoterRoll(poll.id())).isPresent())
                 .count();
         figures.mustBeZero("lists_left", left);
         log.accept("the seeds are gone, and both holders have confirmed the erasure of the lists");
@@ -204,7 +231,9 @@ public final class PollStory {
 
     private static boolean isErased(PollProgress poll) {
         return poll.codesDestroyed().isPresent()
-                && poll.namesErased().filter(receipt -> receipt.missing().isEmpty()).isPresent();
+                && poll.namesErased()
+                        .filter(receipt -> receipt.missing().isEmpty())
+                        .isPresent();
     }
 
     private int seedFilesLeft() {
@@ -232,7 +261,10 @@ public final class PollStory {
         boolean isRight = checks.stream().map(ExportedPoll.Checked::fault).allMatch(Optional::isEmpty);
         double slowest = Collections.max(resultSeconds.values());
         figures.note("polls", byPoll);
-        figures.mustReach("cast", cast, exports.stream().mapToInt(export -> export.poll().voters()).sum());
+        figures.mustReach(
+                "cast",
+                cast,
+                exports.stream().mapToInt(export -> export.poll().voters()).sum());
         figures.judge("counted", counted, counted == cast);
         figures.judge("result_right", isRight, isRight);
         figures.note("verify_ms_per_ballot", checks.get(0).millisPerBallot());

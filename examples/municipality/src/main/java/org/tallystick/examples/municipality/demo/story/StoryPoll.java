@@ -62,7 +62,8 @@ final class StoryPoll {
     /** The places of the options that a voter chooses; the same each time. */
     List<Integer> choiceOf(int voter) {
         Random random = new Random(codeOf(voter).hashCode());
-        List<Integer> options = new ArrayList<>(IntStream.range(0, votes.length()).boxed().toList());
+        List<Integer> options =
+                new ArrayList<>(IntStream.range(0, votes.length()).boxed().toList());
         Collections.shuffle(options, random);
         return List.copyOf(options.subList(0, random.nextInt(question.min(), question.max() + 1)));
     }

@@ -74,6 +74,9 @@ final class TextSearch {
     }
 
     private static boolean isInLongerNumber(ByteBuffer data, int start, int end) {
+        if (end - start >= DIGITS_OF_A_LONGER_NUMBER) {
+            return false; // too long to stand there by chance
+        }
         int first = end;
         while (first > 0 && HexFormat.isHexDigit(data.get(first - 1) & 0xff)) {
             first--;

@@ -47,11 +47,18 @@ final class TillTraffic {
     void report(StoryFigures figures) {
         town.catchUp();
         for (Pocket pocket : books.pockets()) {
-            long left = town.ledger().query(new RightOf(pocket.right())).join().orElseThrow().budget().left().units();
+            long left = town.ledger()
+                    .query(new RightOf(pocket.right()))
+                    .join()
+                    .orElseThrow()
+                    .budget()
+                    .left()
+                    .units();
             books.compare("the right " + pocket.right(), pocket.left(), left);
         }
         figures.mustReach("payments", books.payments(), 1);
         figures.note("payment_ms", times.summary());
-        figures.judge("payment_differences", books.differences(), books.differences().isEmpty());
+        figures.judge(
+                "payment_differences", books.differences(), books.differences().isEmpty());
     }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.Patience;
@@ -30,7 +30,7 @@ record VotingRounds(MadeUpTown town, Electorate electorate, BallotFlood flood, T
             String victim = VICTIMS.get(round);
             Queue<Elector> waiting = Electorate.ofRound(polls, round, VICTIMS.size());
             int voters = waiting.size();
-            List<Poll.Cast> forged = flood.forge(polls, round, VICTIMS.size());
+            List<Cast> forged = flood.forge(polls, round, VICTIMS.size());
             List<Runnable> atOnce = List.of(
                     () -> electorate.vote(waiting),
                     () -> flood.sendToRelays(forged, voters),

@@ -52,7 +52,18 @@ class PollSecretsTest {
 
         assertThat(search.findings())
                 .isEqualTo(Map.of(
-                        "seeds/poll.seed", 1L, "poll-seeds/poll.seed", 1L, "code.log", 1L, "hex.log", 1L, "names.log", 3L, "requests", 1L));
+                        "seeds/poll.seed",
+                        1L,
+                        "poll-seeds/poll.seed",
+                        1L,
+                        "code.log",
+                        1L,
+                        "hex.log",
+                        1L,
+                        "names.log",
+                        3L,
+                        "requests",
+                        1L));
     }
 
     @Test

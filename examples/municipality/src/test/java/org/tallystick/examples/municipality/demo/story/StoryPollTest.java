@@ -43,6 +43,7 @@ class StoryPollTest {
                         .boxed()
                         .flatMap(round -> Electorate.ofRound(List.of(poll), round, 3).stream())
                         .map(Elector::number))
-                .containsExactlyInAnyOrderElementsOf(IntStream.range(1, VOTERS).boxed().toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.range(1, VOTERS).boxed().toList());
     }
 }

@@ -20,7 +20,8 @@ class WiretapTest {
             Bytes readdressed = Bytes.utf8("Host: 127.0.0.1:" + server.getLocalPort() + "\r\n\r\né");
             client.getOutputStream().write(request.toArray());
             try (Socket served = server.accept()) {
-                assertThat(served.getInputStream().readNBytes(readdressed.size())).isEqualTo(readdressed.toArray());
+                assertThat(served.getInputStream().readNBytes(readdressed.size()))
+                        .isEqualTo(readdressed.toArray());
                 served.getOutputStream().write(7);
             }
 
