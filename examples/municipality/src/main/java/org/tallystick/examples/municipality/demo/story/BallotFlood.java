@@ -15,10 +15,10 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.RevertedException;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.Invalid;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.model.Bytes;
@@ -55,8 +55,7 @@ final class BallotFlood {
     List<Cast> forge(List<StoryPoll> polls, int round, int rounds) {
         List<Cast> forged = new ArrayList<>();
         for (StoryPoll poll : polls) {
-            Overview rules =
-                    town.ledger().query(new OverviewOf(poll.id())).join();
+            Overview rules = town.ledger().query(new OverviewOf(poll.id())).join();
             int sets = poll.voters() / rounds / VOTERS_PER_SET + 1;
             for (int set = round * sets; set < (round + 1) * sets; set++) {
                 for (FalseBallot kind : FalseBallot.values()) {

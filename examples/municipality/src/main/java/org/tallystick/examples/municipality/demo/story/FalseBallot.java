@@ -8,10 +8,10 @@ import org.tallystick.application.Secrets;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.RelayVoter;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.PollRecords.FixedElection;
+import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
+import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Bytes;
 
 /** The kinds of ballots that must never count. */

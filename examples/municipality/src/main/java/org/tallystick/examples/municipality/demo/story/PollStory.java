@@ -22,9 +22,9 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.examples.municipality.demo.Cast;
 import org.tallystick.examples.municipality.demo.Lanes;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
@@ -188,7 +188,7 @@ public final class PollStory {
         Map<StoryPoll, Double> seconds = new ConcurrentHashMap<>();
         Lanes.forEach(polls, poll -> {
             desk.await(poll.id(), Phase.COUNTED);
-            seconds.put(poll, Duration.between(ends.get(poll), town.now()).toMillis() / 100 / 10.0);
+            seconds.put(poll, Duration.between(ends.get(poll), town.now()).toMillis() / 1_000.0);
         });
         List<String> decrypting = polls.stream()
                 .flatMap(this::trusteesOfResult)
