@@ -248,7 +248,7 @@ public final class PollBench {
         List<Bytes> parts = new ArrayList<>();
         for (int trustee : numbers) {
             parts.add(decryption(trustee, 0));
-            send(new Decrypt(id, trustee, parts.get(parts.size() - 1)));
+            send(trustee, new Decrypt(id, trustee, parts.get(parts.size() - 1)));
         }
         Decryptions decryptions = new Decryptions(Group.unmetered(), election(), tally());
         List<Long> counts = decryptions

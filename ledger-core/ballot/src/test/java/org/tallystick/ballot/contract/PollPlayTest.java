@@ -62,7 +62,7 @@ class PollPlayTest {
         }
         poll.close();
         int forger = 1 + random.nextInt(draft.trustees);
-        poll.send(new Decrypt(poll.id, forger, poll.decryption(forger, 1)));
+        poll.send(forger, new Decrypt(poll.id, forger, poll.decryption(forger, 1)));
         for (int move = 0; move < MOVES; move++) {
             disturb();
         }

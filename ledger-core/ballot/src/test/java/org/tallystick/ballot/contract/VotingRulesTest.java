@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.internal.record.BallotMaker;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
 import org.tallystick.contracts.poll.PollRecords.BallotOf;
@@ -41,7 +42,9 @@ import org.tallystick.contracts.poll.TrusteeRecords.Awaiting;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.Decryptions;
 import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.SigmaProof;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -206,19 +209,51 @@ class VotingRulesTest {
                 withWord(right, 6, PollReverts::outsideGroup),
                 right.slice(0, 6 * Words.SIZE));
         for (Bytes decryption : decryptions) {
-            assertReverts(PollFault.DECRYPTION, () -> poll.send(new Decrypt(poll.id, 1, decryption)));
+            assertReverts(PollFault.DECRYPTION, () -> poll.send(1, new Decrypt(poll.id, 1, decryption)));
         }
-        assertReverts(new NotATrustee(), () -> poll.send(new Decrypt(poll.id, 5, right)));
+        assertReverts(new NotATrustee(), () -> poll.send(1, new Decrypt(poll.id, 5, right)));
 
-        poll.send(new Decrypt(poll.id, 1, right));
+        poll.send(1, new Decrypt(poll.id, 1, right));
 
         assertReverts(new AlreadySent(Step.DECRYPTION), () -> poll.take(1, Step.DECRYPTION));
     }
 
     @Test
+    void aDecryptionThatIsOverheardCannotBeSpoiledAndSentFirst() throws Exception {
+        voteAndClose();
+        Bytes right = poll.decryption(1, 0);
+        Bytes spoiled = withFirstProofForSecondChoice(right);
+        Bytes key = poll.trustee(1).verificationKey(poll.share(1));
+        assertThat(spoiled).isNotEqualTo(right);
+        assertThat(new Decryptions(Group.unmetered(), poll.election(), poll.tally()).isProved(key, spoiled))
+                .isTrue();
+
+        assertReverts(new NotATrustee(), () -> poll.send(new Decrypt(poll.id, 1, spoiled)));
+        assertReverts(new NotATrustee(), () -> poll.send(2, new Decrypt(poll.id, 1, spoiled)));
+
+        assertThat(poll.count(List.of(1, 2, 3)).trustees()).contains(1);
+    }
+
+    /** Needs no secret: a proof hashes neither alpha nor the factor, so it fits any alpha with some factor. */
+    private Bytes withFirstProofForSecondChoice(Bytes decryption) throws ContractRevert {
+        Group group = Group.unmetered();
+        List<Element> tally = Words.elements(group, Words.split(poll.tally())).orElseThrow();
+        SigmaProof proof = SigmaProof.read(group, decryption, 1).orElseThrow();
+        Element shift = group.multiply(
+                group.subtract(tally.get(0), tally.get(2)),
+                group.multiply(proof.response(), group.invert(proof.challenge())));
+        Element factor = group.add(group.element(Words.at(decryption, 0)).orElseThrow(), shift);
+        List<Bytes> words = Words.split(decryption);
+        words.set(3, group.encode(factor));
+        words.set(4, words.get(1));
+        words.set(5, words.get(2));
+        return Words.join(words);
+    }
+
+    @Test
     void aWrongFactorWithAValidProofDoesNotStopTheCount() throws Exception {
         voteAndClose();
-        poll.send(new Decrypt(poll.id, 2, poll.decryption(2, 1)));
+        poll.send(2, new Decrypt(poll.id, 2, poll.decryption(2, 1)));
         for (int trustee : List.of(1, 3, 4)) {
             poll.take(trustee, Step.DECRYPTION);
         }

@@ -162,7 +162,7 @@ record CeremonyRules(PollTables tables) {
         return PollClock.inTime(context, head);
     }
 
-    private void requireService(CallContext context, String poll, int trustee) throws ContractRevert {
+    void requireService(CallContext context, String poll, int trustee) throws ContractRevert {
         Optional<Seat> seat = tables.seats().get(context, new Numbered(poll, trustee));
         require(seat.map(Seat::service).equals(Optional.of(context.sender())), new NotATrustee());
     }

@@ -127,7 +127,7 @@ record ProposalRules(PollTables tables) {
         context.requireApproval();
     }
 
-    /** Checks for the organisation's own governor or office. A majority of the governors cannot consent in its place. */
+    /** Checks for the organisation's own governor or office. The governors' common account is neither. */
     private static void requireDecision(CallContext context, String organisation) throws ContractRevert {
         if (context.order().isPresent()) {
             context.requireRole(Poll.TRUSTEE, organisation, Amount.ZERO);

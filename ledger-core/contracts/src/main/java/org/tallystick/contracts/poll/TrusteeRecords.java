@@ -95,7 +95,7 @@ public abstract class TrusteeRecords extends RecordContract {
      */
     public record Endorse(@MaxBytes(MAX_ID) String poll, int trustee, Hash credentials) implements Call<Void> {}
 
-    /** A trustee's partial decryption of the closed tally, once. Its proofs show whose it is, so any account may send it. */
+    /** A trustee's partial decryption of the closed tally, once. Only its service may send it. */
     public record Decrypt(
             @MaxBytes(MAX_ID) String poll,
             int trustee,

@@ -30,7 +30,6 @@ import org.tallystick.contracts.poll.TrusteeRecords.Announce;
 import org.tallystick.contracts.poll.TrusteeRecords.Awaiting;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.TrusteeRecords.NotATrustee;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.contracts.poll.internal.BallotBox;
 import org.tallystick.contracts.poll.internal.Decryptions;
@@ -41,7 +40,7 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** From the first ballot to the result. Each call here carries its own proof, so none asks who sends it. */
+/** From the first ballot to the result. Any account may send these calls, except a decryption. */
 record VotingRules(PollTables tables, CeremonyRules ceremony) {
     /** Afterwards the poll fails, so that trustees need not keep their seeds for ever. */
     private static final int DAYS_TO_COUNT = 30;
@@ -107,14 +106,18 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
         }
     }
 
-    /** A proved factor can still be wrong. So all are kept, and only those that give counts enter the record. */
+    /**
+     * A proved factor can still be wrong. So all are kept, and only those that give counts enter the record. The sender matters: any
+     * validator that sees a decryption on its way can make a wrong one of it with valid proofs, and would use up the trustee's turn.
+     */
     void decrypt(Decrypt call, CallContext context) throws ContractRevert {
         Head head = tables.head(context, call.poll(), Phase.CLOSED);
-        Optional<Bytes> key = tables.body(context, head, Step.VERIFICATION_KEY, call.trustee());
-        require(key.isPresent(), new NotATrustee());
+        ceremony.requireService(context, call.poll(), call.trustee());
+        Bytes key = tables.body(context, head, Step.VERIFICATION_KEY, call.trustee())
+                .orElseThrow();
         tables.post(context, head, Step.DECRYPTION, new Message(call.trustee(), call.decryption(), List.of()));
         Decryptions decryptions = decryptions(context, head, tables.termsOf(context, call.poll()));
-        require(decryptions.isProved(key.orElseThrow(), call.decryption()), PollFault.DECRYPTION);
+        require(decryptions.isProved(key, call.decryption()), PollFault.DECRYPTION);
     }
 
     void announce(Announce call, CallContext context) throws ContractRevert {

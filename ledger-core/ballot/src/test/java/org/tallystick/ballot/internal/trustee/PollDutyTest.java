@@ -138,7 +138,7 @@ class PollDutyTest {
         poll.close();
         for (int trustee = 1; trustee <= 4; trustee++) {
             assertThat(trustees.get(0).step()).isFalse();
-            poll.send(new Decrypt(poll.id, trustee, poll.decryption(trustee, trustee == 2 ? 1 : 0)));
+            poll.send(trustee, new Decrypt(poll.id, trustee, poll.decryption(trustee, trustee == 2 ? 1 : 0)));
         }
 
         trustees.get(0).step();
