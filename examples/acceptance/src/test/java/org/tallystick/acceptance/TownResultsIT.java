@@ -16,12 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.RelayVoter;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.Asked;
-import org.tallystick.proof.LightClient;
 
 /** The public pages with the results of polls, and their verifier: served, saved, and behind relays that lie. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -41,7 +38,7 @@ class TownResultsIT extends TownBrowser {
     private Path folder;
 
     @BeforeAll
-    void holdTwoPolls() throws IOException {
+    void holdTwoPolls() {
         PollDesk desk = new PollDesk(town);
         Asked square = Asked.oneOf("Moet het plein autovrij worden?", "Voor", "Tegen");
         Asked plans = Asked.between(1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
@@ -51,12 +48,9 @@ class TownResultsIT extends TownBrowser {
         List.of(counted, voided).forEach(desk::consent);
         List.of(counted, voided).forEach(poll -> desk.await(poll, Phase.OPEN));
         List<String> codes = desk.print(counted);
-        LightClient ledger = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
-        try (RelayVoter voter = new RelayVoter(desk.relays(), ledger)) {
-            voter.vote(counted, codes.get(0), List.of(List.of(0), List.of(1, 2)));
-            voter.vote(counted, codes.get(1), List.of(List.of(0), List.of(1, 2)));
-            voter.vote(counted, codes.get(2), List.of(List.of(), List.of(0, 2)));
-        }
+        desk.vote(counted, codes.get(0), List.of(List.of(0), List.of(1, 2)));
+        desk.vote(counted, codes.get(1), List.of(List.of(0), List.of(1, 2)));
+        desk.vote(counted, codes.get(2), List.of(List.of(), List.of(0, 2)));
         List.of(counted, voided).forEach(desk::finish);
     }
 

@@ -198,14 +198,19 @@ public final class TownCommand implements Callable<Integer> {
         Map<String, String> addresses;
         List<Entrance> entrances;
         List<Entrance> toPapers;
+        List<Entrance> toPolls;
         try (StartReport report = new StartReport()) {
             town.open(report);
+            report.accept("Holding a poll");
+            new Neighbourhood(town).voteInThePast();
             report.accept("Making up people, shops and schemes");
             addresses = new Townsfolk(town).welcome();
             report.accept("Making up agreements, hours and care");
             entrances = new Tradesfolk(town).welcome();
             report.accept("Making up certificates");
             toPapers = Applicants.welcome(town);
+            report.accept("Opening a poll");
+            toPolls = new Neighbourhood(town).welcome();
         }
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
@@ -219,6 +224,8 @@ public final class TownCommand implements Callable<Integer> {
         toPapers.forEach(TownCommand::print);
         System.out.println("\nA made-up authority stamps the anchors. To check them, trust "
                 + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
+        System.out.println("\nPolls with secret ballots:\n");
+        toPolls.forEach(TownCommand::print);
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         new MadeUpGovernors(town).start();

@@ -129,7 +129,10 @@ class TownCommandIT {
                         "Client",
                         "Gardener",
                         "Mother",
-                        "Insurer");
+                        "Insurer",
+                        "Voter",
+                        "Voted",
+                        "Results");
         assertThat(errors()).isEmpty();
     }
 

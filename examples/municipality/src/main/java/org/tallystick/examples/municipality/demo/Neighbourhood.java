@@ -1,0 +1,138 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
+
+/**
+ * Gives a new town a poll with a result, and an open one with letters to try. It can be repeated after a kill. The made-up
+ * residents keep their letters in files of the town's directory; the town itself forgets the codes at the close.
+ */
+final class Neighbourhood {
+    private static final String EARLIER_LETTERS = "letters-of-the-earlier-poll";
+    private static final String PRESENT_LETTERS = "letters-of-the-open-poll";
+
+    /** The earlier poll ends within the weeks that {@link Townsfolk} lets pass, and soon enough before the present to be counted. */
+    private static final Duration EARLIER_POLL = Duration.ofDays(20);
+
+    private static final Duration PRESENT_POLL = Duration.ofDays(14);
+    private static final int RESIDENTS = 36;
+    private static final int VOTERS = 23;
+    private static final int LETTERS_TO_TRY = 2;
+
+    private static final Asked SQUARE = Asked.oneOf("Moet het Brinkplein autovrij worden?", "Voor", "Tegen");
+    private static final Asked PLANS = Asked.between(
+                    1,
+                    3,
+                    "Welke plannen wilt u voor het Oosterpark?",
+                    List.of("Meer bomen", "Een waterspeelplaats", "Bankjes langs de vijver", "Een skatebaan", "Een moestuin"))
+            .within(6_000_000, List.of(1_800_000L, 3_200_000L, 600_000L, 4_500_000L, 400_000L));
+    private static final Asked LIBRARY =
+            Asked.oneOf("Wanneer moet de bibliotheek langer open zijn?", "Op vrijdagavond", "Op zondagmiddag");
+
+    /** A voter chooses each plan whose number divides the voter's own, which gives the plans different counts. */
+    private static final List<Integer> DIVISORS = List.of(2, 3, 5, 4, 7);
+
+    private final MadeUpTown town;
+    private final PollDesk desk;
+
+    /** The town must be open. */
+    Neighbourhood(MadeUpTown town) {
+        this.town = town;
+        this.desk = new PollDesk(town);
+    }
+
+    /** Lets the residents vote in the earlier poll, if the town's clock is still far enough in the past. */
+    void voteInThePast() throws IOException {
+        if (town.now().plus(EARLIER_POLL).plus(Duration.ofDays(7)).isAfter(Instant.now())) {
+            return;
+        }
+        Optional<OpenPoll> kept = letters(EARLIER_LETTERS);
+        String description = "De wijk beslist mee over het plein, en over € 60.000 voor het park.";
+        OpenPoll poll = kept.isPresent()
+                ? kept.get()
+                : open(EARLIER_LETTERS, "Het Brinkplein en het Oosterpark", description, EARLIER_POLL, SQUARE, PLANS);
+        Lanes.together(VOTERS, voter -> {
+            String code = poll.codes().get(voter);
+            if (isUnused(poll, code)) {
+                desk.vote(poll.id(), code, choicesOf(voter));
+            }
+        });
+    }
+
+    private static List<List<Integer>> choicesOf(int voter) {
+        List<Integer> onSquare = voter % 11 == 10 ? List.of() : List.of(voter % 3 == 1 ? 1 : 0);
+        List<Integer> plans = IntStream.range(0, DIVISORS.size())
+                .filter(plan -> voter % DIVISORS.get(plan) == 0)
+                .limit(PLANS.max())
+                .boxed()
+                .toList();
+        return List.of(onSquare, plans.isEmpty() ? List.of(0) : plans);
+    }
+
+    /** Opens a poll unless one is open, and returns an address for each role. */
+    List<Entrance> welcome() throws IOException {
+        Optional<OpenPoll> kept = letters(PRESENT_LETTERS).filter(this::isOpen);
+        OpenPoll poll = kept.isPresent()
+                ? kept.get()
+                : open(PRESENT_LETTERS, "De bibliotheek", "Er is geld voor één dagdeel extra.", PRESENT_POLL, LIBRARY);
+        List<Entrance> entrances = new ArrayList<>();
+        poll.codes().stream()
+                .filter(code -> isUnused(poll, code))
+                .limit(LETTERS_TO_TRY)
+                .map(code -> new Entrance("Voter", desk.address(poll.id(), code), "An unused letter. Vote, then open it again."))
+                .forEach(entrances::add);
+        letters(EARLIER_LETTERS)
+                .map(earlier -> desk.address(earlier.id(), earlier.codes().get(0)))
+                .map(address -> new Entrance("Voted", address, "A letter of the earlier poll: see that its ballot was counted."))
+                .ifPresent(entrances::add);
+        String pages = town.uri() + "/app/#/";
+        entrances.add(new Entrance("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
+        entrances.add(new Entrance("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
+        return entrances;
+    }
+
+    private boolean isOpen(OpenPoll poll) {
+        Poll.Head head = desk.head(poll.id());
+        return head.phase() == Poll.Phase.OPEN && town.now().isBefore(head.deadline().at());
+    }
+
+    private boolean isUnused(OpenPoll poll, String code) {
+        try {
+            return desk.voter().find(poll.id(), code).flatMap(Poll.Voter::vote).isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Opens a poll, and writes its id and its codes to a file, a line each. */
+    private OpenPoll open(String file, String name, String description, Duration length, Asked... asked) throws IOException {
+        OpenPoll poll = desk.open(desk.outline(name, description, length, Poll.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
+        Path partial = town.directory().resolve(file + ".part");
+        Files.write(partial, Stream.concat(Stream.of(poll.id()), poll.codes().stream()).toList());
+        Files.move(partial, town.directory().resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        return poll;
+    }
+
+    private Optional<OpenPoll> letters(String file) throws IOException {
+        Path path = town.directory().resolve(file);
+        if (!Files.exists(path)) {
+            return Optional.empty();
+        }
+        List<String> lines = Files.readAllLines(path);
+        return Optional.of(new OpenPoll(lines.get(0), lines.subList(1, lines.size())));
+    }
+}
