@@ -109,6 +109,12 @@ test('a file that is empty, cut or continued is no archive, and a huge entry is 
   assert.equal(await verdictOn(blobOf(tarHeader('BELENIOS', 2 ** 32))), 'TOO_LARGE');
 });
 
+test('entries can lie across the pieces in which a file is read, and a message has a bound', async () => {
+  const withName = (/** @type {number} */ length) => forge(`- | 0-4 | 0 | Weights | ${'x'.repeat(length)}`).file;
+  assert.equal(await verdictOn(withName((4 << 20) - 4_000)), 'VALID');
+  assert.equal(await verdictOn(withName(4 << 20)), 'TOO_LARGE');
+});
+
 test('a verification that is stopped gives no verdict', async () => {
   for (const stopAt of ['READING', 'BALLOTS', 'COUNT']) {
     const stop = new AbortController();

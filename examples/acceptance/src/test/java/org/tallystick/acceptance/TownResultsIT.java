@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +30,19 @@ class TownResultsIT extends TownBrowser {
     private static final String RIGHT = "The result is right.|De uitslag klopt.";
     private static final String OTHER_RECORD = "not the record that the proof is about|niet het verslag waar het bewijs";
 
+    private static final String WATCH_WORKERS = """
+            () => {
+              Worker = class extends Worker {
+                constructor(...values) {
+                  super(...values);
+                  this.addEventListener('message', event => window.workerHasSummed ||= 'sums' in event.data);
+                }
+              };
+            }""";
+
+    /** The page must then do the work itself. */
+    private static final String BREAK_WORKERS = "() => { Worker = class { postMessage() { this.onerror(); } terminate() {} }; }";
+
     private String counted;
     private String voided;
 
@@ -43,7 +55,7 @@ class TownResultsIT extends TownBrowser {
         Asked square = Asked.oneOf("Moet het plein autovrij worden?", "Voor", "Tegen");
         Asked plans = Asked.between(1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
                 .within(5_000_000, List.of(800_000L, 3_000_000L, 4_000_000L));
-        counted = desk.propose(desk.outline("Het Brinkplein", "U kiest.", OPEN_FOR, MIN_TURNOUT, square, plans), VOTERS);
+        counted = desk.propose(desk.outline("Het Kerfplein", "U kiest.", OPEN_FOR, MIN_TURNOUT, square, plans), VOTERS);
         voided = desk.propose(desk.outline("De stille steeg", "", OPEN_FOR, MIN_TURNOUT, square), VOTERS);
         List.of(counted, voided).forEach(desk::consent);
         List.of(counted, voided).forEach(poll -> desk.await(poll, Phase.OPEN));
@@ -70,27 +82,26 @@ class TownResultsIT extends TownBrowser {
     void aResidentReadsTheResultAndChecksItWithWorkers() throws IOException {
         speak("nl");
         Page page = open("results");
-        List<String> workers = new ArrayList<>();
-        page.onWorker(worker -> workers.add(worker.url()));
+        page.evaluate(WATCH_WORKERS);
         look(page, "|De stille steeg", "results-list");
 
-        press(page, "|Het Brinkplein");
+        press(page, "|Het Kerfplein");
         read(page, "|2 plannen winnen");
         assertThat(rowsOf(page))
                 .containsExactly(
                         "Voor 2 66,7%",
                         "Tegen 0 0,0%",
                         "Blanco 1 33,3%",
-                        "Bomen Wint Kost € 40.000,00; € 10.000,00 over 3 100,0%",
-                        "Waterspeelplaats Kost € 30.000,00 2 66,7%",
-                        "Bankjes Wint Kost € 8.000,00; € 2.000,00 over 1 33,3%");
+                        "Bomen Wint Kost € 40.000; € 10.000 over 3 100,0%",
+                        "Waterspeelplaats Kost € 30.000 2 66,7%",
+                        "Bankjes Wint Kost € 8.000; € 2.000 over 1 33,3%");
         press(page, CHECK_HERE);
         look(page, RIGHT, "results-poll");
-        assertThat(workers).isNotEmpty();
+        assertThat(page.evaluate("workerHasSummed")).isEqualTo(true);
 
         go(page, "results/poll?id=" + voided);
         press(page, CHECK_HERE);
-        look(page, "|Het verslag klopt tot zover", "results-void");
+        look(page, "|De peiling heeft terecht geen uitslag", "results-void");
         read(page, "|er waren 3 stemmen nodig");
         assertThat(rowsOf(page)).isEmpty();
     }
@@ -131,7 +142,7 @@ class TownResultsIT extends TownBrowser {
         speak("en");
         Page page = open("results/poll?id=" + counted);
         page.route("**/record.bel", route -> route.resume(new Route.ResumeOptions().setUrl(route.request().url() + "?ballots=2")));
-        page.context().route("**/worker.js", Route::abort); // the page then does the work itself
+        page.evaluate(BREAK_WORKERS);
         press(page, CHECK_HERE);
         read(page, OTHER_RECORD);
 
@@ -141,7 +152,7 @@ class TownResultsIT extends TownBrowser {
         });
         go(page, "results/poll?id=" + counted);
         read(page, "The proof that came with the figures is false|");
-        assertThat(page.innerText("main")).doesNotContain("Brinkplein");
+        assertThat(page.innerText("main")).doesNotContain("Kerfplein");
     }
 
     private Path spoiled(Path file) throws IOException {

@@ -1,7 +1,7 @@
 // The result of a question. The chart is a table with a bar in each row, so a screen reader gets the same figures.
 /** @import { Question } from '../ballot/election.js' */
 /** @import { Budget, ChartRow } from './chart-rows.js' */
-import { badge, card, el, formatNumber, language, sum, svg } from '../kit/kit.js';
+import { badge, card, el, formatMoney, formatNumber, language, sum, svg } from '../kit/kit.js';
 import { chartRows } from './chart-rows.js';
 import { t } from './texts.js';
 
@@ -10,16 +10,20 @@ export function formatShare(share) {
   return share.toLocaleString(language, { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 });
 }
 
+/** @param {number} cents */
+function money(cents) {
+  return formatMoney(cents).replace(/[.,]00$/, '');
+}
+
 /** @param {ChartRow} row */
 function costLine({ cost, left }) {
   if (cost === undefined) {
     return null;
   }
-  const wins = left !== undefined;
-  return el(
-    'small',
-    wins ? [badge('good', t('chart.wins')), ' ', t('chart.left', { cost, left })] : t('chart.cost', { cost }),
-  );
+  if (left === undefined) {
+    return el('small', t('chart.cost', { cost: money(cost) }));
+  }
+  return el('small', badge('good', t('chart.wins')), ' ', t('chart.left', { cost: money(cost), left: money(left) }));
 }
 
 /**
@@ -35,15 +39,17 @@ function tableRow(row, ballots) {
   return el(
     'tr',
     el('th', { scope: 'row' }, option ?? el('i', t('chart.blank')), bar, costLine(row)),
-    el('td', el('b', formatNumber(votes))),
-    el('td', formatShare(share)),
+    el('td', el('b', formatNumber(votes)), el('small', formatShare(share))),
   );
 }
 
 /** @param {Budget} budget */
 function budgetWords({ amount, costs, winners }) {
   const spent = sum(winners.map((place) => costs[place]));
-  return [el('p', t('chart.winners', { count: winners.length, spent, amount })), el('p.soft', t('chart.rule'))];
+  return [
+    el('p', t('chart.winners', { count: winners.length, spent: money(spent), amount: money(amount) })),
+    el('p.soft', t('chart.rule')),
+  ];
 }
 
 /**
@@ -54,9 +60,7 @@ function budgetWords({ amount, costs, winners }) {
  * @returns {HTMLElement}
  */
 export function questionChart(question, counts, ballots, budget) {
-  const headings = [t('chart.option'), t('chart.votes'), t('chart.share')].map((text) =>
-    el('th', { scope: 'col' }, text),
-  );
+  const headings = [t('chart.option'), t('chart.votes')].map((text) => el('th', { scope: 'col' }, text));
   const rows = chartRows(question, counts, budget).map((row) => tableRow(row, ballots));
   return card(
     question.question,

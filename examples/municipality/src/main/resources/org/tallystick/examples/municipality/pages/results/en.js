@@ -37,16 +37,15 @@ export default {
 
   'chart.option': 'Choice',
   'chart.votes': 'Votes',
-  'chart.share': 'Share',
   'chart.blank': 'Blank',
   'chart.several': 'A voter could make up to {max} choices, so the shares can add up to more than 100%.',
-  'chart.winners': '{count} plans win. They cost {spent:money} of the budget of {amount:money}.',
-  'chart.winners.one': '{count} plan wins. It costs {spent:money} of the budget of {amount:money}.',
+  'chart.winners': '{count} plans win. They cost {spent} of the budget of {amount}.',
+  'chart.winners.one': '{count} plan wins. It costs {spent} of the budget of {amount}.',
   'chart.rule':
     'Most votes first; with equal votes, the cheaper plan. A plan without votes, or that no longer fits, is skipped.',
   'chart.wins': 'Wins',
-  'chart.cost': 'Costs {cost:money}',
-  'chart.left': 'Costs {cost:money}; {left:money} is left',
+  'chart.cost': 'Costs {cost}',
+  'chart.left': 'Costs {cost}; {left} is left',
 
   'origin.title': 'Where these figures come from',
   'origin.trustees': 'The key to the votes is divided among {names}. Only {threshold} of them together can use it.',
@@ -77,9 +76,11 @@ export default {
 
   'valid.right': 'The result is right.',
   'valid.inItself': 'The result follows from the ballots in this file.',
+  'valid.void': 'The poll rightly has no result: it had too few votes.',
   'valid.soFar': 'The record is right as far as it goes.',
   'valid.ballots': 'All {count:number} ballots are valid, and made with codes from the list of {credentials:number}.',
   'valid.ballots.one': 'The {count} ballot is valid, and made with a code from the list of {credentials:number}.',
+  'valid.noBallots': 'It has no ballots.',
   'valid.replaced': 'Replaced by a later ballot of the same code, and not counted: {count:number}.',
   'valid.result': 'The result is the sum of the ballots. Each code counts once.',
   'valid.noResult': 'It has no result.',

@@ -38,16 +38,15 @@ export default {
 
   'chart.option': 'Keuze',
   'chart.votes': 'Stemmen',
-  'chart.share': 'Deel',
   'chart.blank': 'Blanco',
   'chart.several': 'Een kiezer mocht tot {max} keuzes maken. Samen kunnen de delen dus meer dan 100% zijn.',
-  'chart.winners': '{count} plannen winnen. Ze kosten {spent:money} van het budget van {amount:money}.',
-  'chart.winners.one': '{count} plan wint. Het kost {spent:money} van het budget van {amount:money}.',
+  'chart.winners': '{count} plannen winnen. Ze kosten {spent} van het budget van {amount}.',
+  'chart.winners.one': '{count} plan wint. Het kost {spent} van het budget van {amount}.',
   'chart.rule':
     'Meeste stemmen eerst; bij gelijke stand het goedkoopste. Een plan zonder stemmen, of dat niet past, valt af.',
   'chart.wins': 'Wint',
-  'chart.cost': 'Kost {cost:money}',
-  'chart.left': 'Kost {cost:money}; {left:money} over',
+  'chart.cost': 'Kost {cost}',
+  'chart.left': 'Kost {cost}; {left} over',
 
   'origin.title': 'Waar deze cijfers vandaan komen',
   'origin.trustees':
@@ -83,10 +82,12 @@ export default {
 
   'valid.right': 'De uitslag klopt.',
   'valid.inItself': 'De uitslag volgt uit de stemmen in dit bestand.',
+  'valid.void': 'De peiling heeft terecht geen uitslag: er waren te weinig stemmen.',
   'valid.soFar': 'Het verslag klopt tot zover.',
   'valid.ballots':
     'Alle {count:number} stemmen zijn geldig, en gemaakt met codes uit de lijst van {credentials:number}.',
   'valid.ballots.one': 'De {count} stem is geldig, en gemaakt met een code uit de lijst van {credentials:number}.',
+  'valid.noBallots': 'Er staan geen stemmen in.',
   'valid.replaced': 'Vervangen door een latere stem met dezelfde code, en niet geteld: {count:number}.',
   'valid.result': 'De uitslag is de som van de stemmen. Elke code telt één keer.',
   'valid.noResult': 'Er staat geen uitslag in.',

@@ -3,7 +3,7 @@
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Standing } from './standing.js' */
-import { card, disclosure, el, formatList, formatNumber, keyFigures, note, problem, refuse } from '../kit/kit.js';
+import { card, disclosure, el, formatNumber, keyFigures, note, problem, refuse } from '../kit/kit.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { formatShare, questionChart } from './chart.js';
 import { budgetOf } from './chart-rows.js';
@@ -11,6 +11,7 @@ import { checkYourself } from './check-yourself.js';
 import { findRelays } from './relays.js';
 import { standingOf } from './standing.js';
 import { t } from './texts.js';
+import { organisations } from './verification.js';
 
 /**
  * @param {ProvenPoll} poll
@@ -48,8 +49,8 @@ function charts(poll) {
 function origin({ terms, proof }) {
   return card(
     t('origin.title'),
-    el('p', t('origin.trustees', { names: formatList(terms.trustees), threshold: terms.threshold })),
-    el('p', t('origin.proved', { names: formatList(proof.signers), time: proof.time })),
+    el('p', t('origin.trustees', { names: organisations(terms.trustees), threshold: terms.threshold })),
+    el('p', t('origin.proved', { names: organisations(proof.signers), time: proof.time })),
     proof.recoveries.map(({ height }) => note('warn', t('origin.recovery', { height }))),
     disclosure(promisesTitle(), promises(terms)),
   );

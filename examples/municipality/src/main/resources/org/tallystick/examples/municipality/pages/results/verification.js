@@ -84,21 +84,38 @@ export function verification({ usesWorkers, signal }) {
 }
 
 /**
- * Nothing is green unless the record has a result and is that of the ledger.
- * @param {Findings} findings
+ * The ledger's names for organisations, set apart from the page's own words.
+ * @param {string[]} names
  */
+export function organisations(names) {
+  return formatList(names.toSorted().map((name) => `‘${name}’`));
+}
+
+/**
+ * Nothing is green unless the record is the ledger's, and complete.
+ * @param {Findings} findings
+ * @returns {[string, string]} tone and sentence
+ */
+function conclusion({ record, poll }) {
+  if (record.result) {
+    return poll ? ['good', t('valid.right')] : ['warn', t('valid.inItself')];
+  }
+  return poll?.head.phase === 'VOID' ? ['good', t('valid.void')] : ['warn', t('valid.soFar')];
+}
+
+/** @param {Findings} findings */
 function validWords({ record, poll }) {
   const { ballots, counted, credentials, result } = record;
   const checked = [
-    t('valid.ballots', { count: ballots, credentials }),
+    ballots > 0 ? t('valid.ballots', { count: ballots, credentials }) : t('valid.noBallots'),
     counted < ballots && t('valid.replaced', { count: ballots - counted }),
     t(result ? 'valid.result' : 'valid.noResult'),
-    poll && t('valid.ledger', { names: formatList(poll.proof.signers), time: poll.proof.time }),
+    poll && t('valid.ledger', { names: organisations(poll.proof.signers), time: poll.proof.time }),
   ];
-  const complete = poll ? 'valid.right' : 'valid.inItself';
+  const [tone, sentence] = conclusion({ record, poll });
   return note(
-    result && poll ? 'good' : 'warn',
-    el('strong', t(result ? complete : 'valid.soFar')),
+    tone,
+    el('strong', sentence),
     el(
       'ul',
       checked.map((line) => line && el('li', line)),

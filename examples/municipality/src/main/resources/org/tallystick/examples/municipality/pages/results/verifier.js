@@ -56,8 +56,9 @@ export function drawVerifier({ ledger, ...options }) {
       return { record: await verify(() => file) };
     }
     ensure(proofFile.size <= MAX_PROOF_BYTES, 'NoPollProof');
-    const rowsOf = await readLedgerProof(new Uint8Array(await proofFile.arrayBuffer()), ledger);
-    const record = await verify(() => file);
+    const reading = proofFile.arrayBuffer().then((content) => readLedgerProof(new Uint8Array(content), ledger));
+    const record = await verify(() => reading.then(() => file));
+    const rowsOf = await reading;
     const poll = await rowsOf(record.election.uuid);
     compareWithLedger(record, poll);
     return { record, poll };
