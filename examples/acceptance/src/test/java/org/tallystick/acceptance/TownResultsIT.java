@@ -28,7 +28,8 @@ class TownResultsIT extends TownBrowser {
 
     private static final String CHECK_HERE = "Check in this browser|Controleer in deze browser";
     private static final String RIGHT = "The result is right.|De uitslag klopt.";
-    private static final String OTHER_RECORD = "not the record that the proof is about|niet het verslag waar het bewijs";
+    private static final String OTHER_RECORD =
+            "not the record that the proof is about|niet het verslag waar het bewijs";
 
     private static final String WATCH_WORKERS = """
             () => {
@@ -41,7 +42,8 @@ class TownResultsIT extends TownBrowser {
             }""";
 
     /** The page must then do the work itself. */
-    private static final String BREAK_WORKERS = "() => { Worker = class { postMessage() { this.onerror(); } terminate() {} }; }";
+    private static final String BREAK_WORKERS =
+            "() => { Worker = class { postMessage() { this.onerror(); } terminate() {} }; }";
 
     private String counted;
     private String voided;
@@ -68,7 +70,8 @@ class TownResultsIT extends TownBrowser {
 
     private Path download(Page page, String label, String name) {
         Path file = folder.resolve(name);
-        page.waitForDownload(() -> operate(page.getByText(text(label)), "Enter")).saveAs(file);
+        page.waitForDownload(() -> operate(page.getByText(text(label)), "Enter"))
+                .saveAs(file);
         return file;
     }
 
@@ -141,7 +144,10 @@ class TownResultsIT extends TownBrowser {
     void relaysThatLieGetNoFiguresShownAndNoRecordApproved() {
         speak("en");
         Page page = open("results/poll?id=" + counted);
-        page.route("**/record.bel", route -> route.resume(new Route.ResumeOptions().setUrl(route.request().url() + "?ballots=2")));
+        page.route(
+                "**/record.bel",
+                route -> route.resume(
+                        new Route.ResumeOptions().setUrl(route.request().url() + "?ballots=2")));
         page.evaluate(BREAK_WORKERS);
         press(page, CHECK_HERE);
         read(page, OTHER_RECORD);

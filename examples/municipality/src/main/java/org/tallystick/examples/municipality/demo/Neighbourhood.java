@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Voter;
 import org.tallystick.examples.municipality.demo.PollDesk.Asked;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
@@ -38,7 +41,12 @@ final class Neighbourhood {
                     1,
                     3,
                     "Welke plannen wilt u voor het Oosterpark?",
-                    List.of("Meer bomen", "Een waterspeelplaats", "Bankjes langs de vijver", "Een skatebaan", "Een moestuin"))
+                    List.of(
+                            "Meer bomen",
+                            "Een waterspeelplaats",
+                            "Bankjes langs de vijver",
+                            "Een skatebaan",
+                            "Een moestuin"))
             .within(6_000_000, List.of(1_800_000L, 3_200_000L, 600_000L, 4_500_000L, 400_000L));
     private static final Asked LIBRARY =
             Asked.oneOf("Wanneer moet de bibliotheek langer open zijn?", "Op vrijdagavond", "Op zondagmiddag");
@@ -93,36 +101,43 @@ final class Neighbourhood {
         poll.codes().stream()
                 .filter(code -> isUnused(poll, code))
                 .limit(LETTERS_TO_TRY)
-                .map(code -> new Entrance("Voter", desk.address(poll.id(), code), "An unused letter. Vote, then open it again."))
+                .map(code -> new Entrance(
+                        "Voter", desk.address(poll.id(), code), "An unused letter. Vote, then open it again."))
                 .forEach(entrances::add);
         letters(EARLIER_LETTERS)
                 .map(earlier -> desk.address(earlier.id(), earlier.codes().get(0)))
-                .map(address -> new Entrance("Voted", address, "A letter of the earlier poll: see that its ballot was counted."))
+                .map(address -> new Entrance(
+                        "Voted", address, "A letter of the earlier poll: see that its ballot was counted."))
                 .ifPresent(entrances::add);
         String pages = town.uri() + "/app/#/";
-        entrances.add(new Entrance("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
-        entrances.add(new Entrance("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
+        entrances.add(
+                new Entrance("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
+        entrances.add(
+                new Entrance("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
         return entrances;
     }
 
     private boolean isOpen(OpenPoll poll) {
-        Poll.Head head = desk.head(poll.id());
-        return head.phase() == Poll.Phase.OPEN && town.now().isBefore(head.deadline().at());
+        Head head = desk.head(poll.id());
+        return head.phase() == Phase.OPEN && town.now().isBefore(head.deadline().at());
     }
 
     private boolean isUnused(OpenPoll poll, String code) {
         try {
-            return desk.voter().find(poll.id(), code).flatMap(Poll.Voter::vote).isEmpty();
+            return desk.voter().find(poll.id(), code).flatMap(Voter::vote).isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Opens a poll, and writes its id and its codes to a file, a line each. */
-    private OpenPoll open(String file, String name, String description, Duration length, Asked... asked) throws IOException {
+    private OpenPoll open(String file, String name, String description, Duration length, Asked... asked)
+            throws IOException {
         OpenPoll poll = desk.open(desk.outline(name, description, length, Poll.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
         Path partial = town.directory().resolve(file + ".part");
-        Files.write(partial, Stream.concat(Stream.of(poll.id()), poll.codes().stream()).toList());
+        Files.write(
+                partial,
+                Stream.concat(Stream.of(poll.id()), poll.codes().stream()).toList());
         Files.move(partial, town.directory().resolve(file), StandardCopyOption.ATOMIC_MOVE);
         return poll;
     }
