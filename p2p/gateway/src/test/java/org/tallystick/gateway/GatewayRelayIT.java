@@ -56,6 +56,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.projection.Town;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import tools.jackson.databind.JsonNode;
 
 /** Registrar, relay, voter and export over real sockets. The tests share one open poll; each takes codes of its own. */
 @Timeout(180)
@@ -185,6 +186,26 @@ class GatewayRelayIT {
             assertThat(outcome(get("relay/" + other))).isEqualTo("404 NOT_FOUND");
             assertThat(outcome(get(other))).isEqualTo("401 NO_STATEMENT");
         }
+    }
+
+    @Test
+    void theOpenApiDocumentDescribesABallotAsBytesThatNeedNoSignIn() {
+        Ledger ledger = node.ledger;
+        String token = ReaderStatement.sign(
+                        ledger.chainId(),
+                        node.gateway.uri(),
+                        Town.id(Town.FAMILY),
+                        ledger.now().plusSeconds(300),
+                        Town.FAMILY)
+                .token();
+
+        JsonNode cast = json(send(request("v1/openapi.json").header("authorization", "Bearer " + token)))
+                .get("paths")
+                .get("/relay/polls/{poll}/ballots")
+                .get("post");
+
+        assertThat(cast.get("security")).isEmpty();
+        assertThat(cast.get("requestBody").get("content").propertyNames()).containsExactly("application/octet-stream");
     }
 
     @Test
