@@ -28,6 +28,11 @@ record NodeReader(MadeUpTown town, String organisation) {
                 .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }
 
+    /** Returns when the node has the block that is now the foundation's last. */
+    void catchUp() {
+        get("/v1/blocks/" + town.ledger().head().height());
+    }
+
     /** The text at a path, as soon as the node has it. */
     String get(String path) {
         AtomicReference<String> text = new AtomicReference<>();

@@ -102,6 +102,7 @@ public final class PollStory {
         PersonalDataSearch search = secrets.search();
         vote(polls, till, search);
         Map<StoryPoll, Double> resultSeconds = close(polls);
+        new NodeReader(town, VotingRounds.FORGETFUL).catchUp();
         List<ExportedPoll> exports = List.of(
                 ExportedPoll.download(polls.get(0), town.uri(VotingRounds.FORGETFUL), base.toString()),
                 ExportedPoll.download(polls.get(1), town.uri(MadeUpTown.AUDITOR), base + ".budget"));

@@ -58,7 +58,7 @@ record VotingRounds(MadeUpTown town, Electorate electorate, BallotFlood flood, T
         Patience.await("half of the voters", () -> waiting.size() <= voters / 2);
         Stopwatch restart = new Stopwatch();
         town.start(victim);
-        new NodeReader(town, victim).get("/v1/blocks/" + town.ledger().head().height());
+        new NodeReader(town, victim).catchUp();
         log.accept("it is back after " + restart.seconds() + " s");
         return restart.seconds();
     }
