@@ -182,6 +182,7 @@ public final class TownApplication extends Application {
 
         StaffSignIn.fromSettings(setup.values()).install(application);
         application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
+        VotePart.serveProtocol(application);
         boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
         List<TrialPlace> region = isTrial ? setup.values().read(TrialPlace.OPTION.key(), TrialPlace::parse) : List.of();
         application.read(

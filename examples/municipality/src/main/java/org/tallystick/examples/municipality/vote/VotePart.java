@@ -11,9 +11,13 @@ public final class VotePart {
 
     private VotePart() {}
 
-    /** Serves the JavaScript of the protocol, and the library with which a browser reads a letter's QR code by itself. */
-    public static void install(Organisation organisation, Definition application) {
+    /** Serves the JavaScript of the protocol. Every node does, since all pages that show orders import the ballot's form. */
+    public static void serveProtocol(Definition application) {
         application.files(Pages.under("ballot", VotePart.class.getResource(PROTOCOL_MODULE)));
+    }
+
+    /** Serves the library with which a browser reads a letter's QR code by itself. */
+    public static void install(Organisation organisation, Definition application) {
         CheckPart.install(organisation, application);
     }
 }
