@@ -12,17 +12,25 @@ import java.util.stream.Stream;
 final class Programs {
     private Programs() {}
 
+    /** The exit code of a program, and all that it has printed. */
+    record Ended(int code, String output) {}
+
     /** The output of a command, which must succeed within five minutes. */
     static String run(ProcessBuilder command) throws Exception {
+        Ended ended = attempt(command);
+        assertThat(ended.code()).as("%s%n%s", command.command(), ended.output()).isZero();
+        return ended.output();
+    }
+
+    /** Runs a command that may fail, but must end within five minutes. */
+    static Ended attempt(ProcessBuilder command) throws Exception {
         Path log = Files.createTempFile(Path.of("target"), "program", ".log");
         Process process =
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             boolean ended = process.waitFor(5, TimeUnit.MINUTES);
-            assertThat(ended ? process.exitValue() : -1)
-                    .as("%s%n%s", command.command(), Files.readString(log))
-                    .isZero();
-            return Files.readString(log);
+            assertThat(ended).as("%s%n%s", command.command(), Files.readString(log)).isTrue();
+            return new Ended(process.exitValue(), Files.readString(log));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

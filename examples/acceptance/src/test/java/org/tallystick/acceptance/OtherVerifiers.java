@@ -1,0 +1,67 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.acceptance.Programs.Ended;
+
+/** The programs of other authors. Each takes a record that is named {@code UUID.bel}, and is alone in its directory. */
+final class OtherVerifiers {
+    private static final Path SIRONA = Path.of("../../.ci/js/node_modules/.bin/sirona");
+
+    private OtherVerifiers() {}
+
+    /** Writes a record into a new directory of its own. */
+    static Path save(Path parent, String poll, byte[] archive) throws IOException {
+        return Files.write(Files.createTempDirectory(parent, "record").resolve(poll + ".bel"), archive);
+    }
+
+    /** The reference program accepts the whole, and then each ballot alone, since its check of the whole can miss one. */
+    static void assertBeleniosAccepts(Path record) throws Exception {
+        Ended whole = belenios(record, "verify");
+        assertThat(whole.code()).as(whole.output()).isZero();
+        assertThat(whole.output()).contains("all checks passed");
+        RecordFile content = RecordFile.read(record);
+        Path setup = content.setupAlone().writeLike(record);
+        for (String ballot : content.ballots()) {
+            Ended alone = verifyBallot(setup, ballot);
+            assertThat(alone.code()).as(alone.output()).isZero();
+        }
+    }
+
+    static Ended verifyBallot(Path setup, String ballot) throws Exception {
+        return belenios(setup, "verify-ballot", "--ballot", fileWith(setup, ballot));
+    }
+
+    /**
+     * The JSON of a ballot that the reference program makes.
+     *
+     * @param choices for each question 0 or 1 for each choice, such as {@code [[0,1,0]]}
+     */
+    static String generateBallot(Path setup, String code, String choices) throws Exception {
+        Ended made = belenios(
+                setup, "generate-ballot", "--privcred", fileWith(setup, code), "--choice", fileWith(setup, choices));
+        assertThat(made.code()).as(made.output()).isZero();
+        return made.output().lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow();
+    }
+
+    static Ended belenios(Path record, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(Programs.find("belenios-tool").toString(), "election"));
+        command.addAll(List.of(arguments));
+        return Programs.attempt(new ProcessBuilder(command).directory(record.getParent().toFile()));
+    }
+
+    static Ended sirona(Path record) throws Exception {
+        return Programs.attempt(new ProcessBuilder(SIRONA.toRealPath().toString(), "election", "verify")
+                .directory(record.getParent().toFile()));
+    }
+
+    private static String fileWith(Path record, String line) throws IOException {
+        Path file = Files.createTempFile(record.getParent().getParent(), "input", ".txt");
+        return Files.writeString(file, line + "\n").toString();
+    }
+}
