@@ -152,7 +152,7 @@ class OddPollRecordsIT {
         assertThat(PollVerifier.verify(record))
                 .isInstanceOfSatisfying(
                         PollVerifier.Valid.class, valid -> assertThat(valid.differenceFrom(rows)).isEmpty());
-        java.nio.file.Files.copy(record, java.nio.file.Files.createTempDirectory(Path.of("/tmp/att1"), new Throwable().getStackTrace()[1].getMethodName()).resolve(record.getFileName())); //TMP
         OtherVerifiers.assertBeleniosAccepts(record);
+        OtherVerifiers.assertSironaAccepts(record);
     }
 }

@@ -33,6 +33,12 @@ final class OtherVerifiers {
         }
     }
 
+    static void assertSironaAccepts(Path record) throws Exception {
+        Ended ended = sirona(record);
+        assertThat(ended.code()).as(ended.output()).isZero();
+        assertThat(ended.output().strip()).endsWith(RecordFile.read(record).ballots().size() + " ballots found.");
+    }
+
     static Ended verifyBallot(Path setup, String ballot) throws Exception {
         return belenios(setup, "verify-ballot", "--ballot", fileWith(setup, ballot));
     }

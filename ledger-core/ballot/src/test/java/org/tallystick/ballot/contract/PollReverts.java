@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.testkit.ContractBench;
 
 /** What the tests of the contract's rules have in common. */
-final class PollReverts {
+public final class PollReverts {
     private static final BigInteger PRIME = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
 
     private PollReverts() {}
@@ -36,17 +36,17 @@ final class PollReverts {
     }
 
     /** A point plus the one of order two: (-x, -y). */
-    static Bytes outsideGroup(Bytes point) {
+    public static Bytes outsideGroup(Bytes point) {
         BigInteger word = new BigInteger(1, point.toArray());
         BigInteger y = PRIME.subtract(word.clearBit(255));
         return word(word.testBit(255) ? y : y.setBit(255));
     }
 
-    static Bytes word(BigInteger value) {
+    public static Bytes word(BigInteger value) {
         return Bytes.fromHex("%064x".formatted(value));
     }
 
-    static Bytes withWord(Bytes message, int index, UnaryOperator<Bytes> change) {
+    public static Bytes withWord(Bytes message, int index, UnaryOperator<Bytes> change) {
         List<Bytes> words = Words.split(message);
         words.set(index, change.apply(words.get(index)));
         return Words.join(words);

@@ -14,13 +14,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /** The system's time plus an offset in a mapped file, so that the clocks of several processes move on at the same instant. */
-final class SharedClock implements InstantSource {
+public final class SharedClock implements InstantSource {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final String FILE = "clock";
 
     private final ByteBuffer offset;
 
-    SharedClock(Path directory) throws IOException {
+    /** The clock of a directory, which must exist. */
+    public SharedClock(Path directory) throws IOException {
         try (RandomAccessFile file =
                 new RandomAccessFile(directory.resolve(FILE).toFile(), "rw")) {
             offset = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
@@ -32,7 +33,8 @@ final class SharedClock implements InstantSource {
         return Files.exists(directory.resolve(FILE));
     }
 
-    void advance(Duration by) {
+    /** Moves the clock on in all processes. */
+    public void advance(Duration by) {
         LONGS.getAndAdd(offset, 0, by.toMillis());
     }
 

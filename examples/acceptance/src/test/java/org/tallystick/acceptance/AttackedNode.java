@@ -1,0 +1,53 @@
+package org.tallystick.acceptance;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.ballot.Relay;
+import org.tallystick.ballot.Trustee;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.examples.municipality.demo.SharedClock;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.node.cluster.LocalCluster;
+
+/** A node of the {@link AttackedCluster}, with trustee, relay and gateway. */
+final class AttackedNode {
+    private AttackedNode() {}
+
+    /** Runs one in a process of its own. The arguments are directory, index and port; it answers each line with its height. */
+    public static void main(String[] arguments) throws IOException {
+        Path directory = Path.of(arguments[0]);
+        int index = Integer.parseInt(arguments[1]);
+        LocalCluster cluster = LocalCluster.attach(directory);
+        LedgerBuilder builder = cluster.builder(index).contract(new Poll());
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        try (Ledger node = equip(builder, cluster, index, new SharedClock(directory), Integer.parseInt(arguments[2]))
+                .open()) {
+            while (input.readLine() != null) {
+                System.out.println(node.health().isRunning() ? node.head().height() : -1);
+            }
+        }
+    }
+
+    static LedgerBuilder equip(LedgerBuilder node, LocalCluster cluster, int index, InstantSource clock, int port) {
+        return node.clock(clock.withZone(ZoneOffset.UTC))
+                .service(new Trustee(
+                        ledger -> ledger.account(cluster.governorKey(index)),
+                        seedsOf(cluster, index),
+                        Duration.ofMillis(50)))
+                .service(new Relay(ledger -> ledger.account(cluster.accountKey("relay " + index)), List.of()))
+                .service(HttpGateway.listen("127.0.0.1", port));
+    }
+
+    static Path seedsOf(LocalCluster cluster, int index) {
+        return cluster.directory(index).resolve("seeds");
+    }
+}

@@ -1,0 +1,441 @@
+package org.tallystick.acceptance;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.function.UnaryOperator.identity;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.acceptance.AttackedCluster.SIZE;
+import static org.tallystick.acceptance.AttackedCluster.THRESHOLD;
+import static org.tallystick.acceptance.AttackedCluster.await;
+import static org.tallystick.ballot.contract.PollReverts.withWord;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.tallystick.acceptance.AttackedCluster.CodedPoll;
+import org.tallystick.ballot.PollVerifier;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.ballot.Trustee;
+import org.tallystick.ballot.contract.PollReverts;
+import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.secret.CheatingTrustee;
+import org.tallystick.contract.group.Group;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
+import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The table of attacks in {@code docs/reference/ballots.md}, on four nodes. Those on the page are in {@code TownVoteIT}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PollAttacksIT extends PollAttacks {
+    // Places of words in a ballot.
+    private static final int FIRST_ALPHA = 1;
+    private static final int FIRST_BETA = 2;
+    private static final int FIRST_CHALLENGE = 7;
+    private static final int SECOND_ALPHA = 27;
+
+    private final Group group = Group.unmetered();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @AfterAll
+    void endThreads() {
+        threads.shutdownNow();
+    }
+
+    @Test
+    void aHundredVotesTooManyChoicesOrBlankWithAChoice() throws Exception {
+        assertFalseVote(List.of(0, 100, 0), List.of(1, 0, 0), PollFault.CHOICE_PROOF);
+        assertFalseVote(List.of(0, 100, -99), List.of(1, 0, 0), PollFault.CHOICE_PROOF);
+        assertFalseVote(List.of(0, 1, 0), List.of(2, 0, 0), PollFault.CHOICE_PROOF);
+        assertFalseVote(List.of(0, 1, 1), List.of(1, 0, 0), PollFault.OVERALL_PROOF);
+        assertFalseVote(List.of(0, 1, 0), List.of(1, 1, 1), PollFault.OVERALL_PROOF);
+        assertFalseVote(List.of(0, 1, 0), List.of(0, 0, 0), PollFault.OVERALL_PROOF);
+        assertFalseVote(List.of(1, 1, 0), List.of(1, 0, 0), PollFault.BLANK_PROOF);
+    }
+
+    private void assertFalseVote(List<Integer> first, List<Integer> second, PollFault fault) throws IOException {
+        assertRefused(maker.encrypt(nextCode(), List.of(first, second)), Verdict.FALSE_PROOF, fault);
+    }
+
+    @Test
+    void copiedAnswersOrThoseOfAnotherPoll() throws Exception {
+        Bytes victims = maker.make(nextCode(), YES);
+        assertRefusedAsOwn(nextCode(), victims);
+
+        String code = nextCode();
+        List<Bytes> half = Words.split(maker.make(code, NO));
+        IntStream.range(FIRST_ALPHA, SECOND_ALPHA).forEach(word -> half.set(word, Words.at(victims, word)));
+        assertRefusedAsOwn(code, Words.join(half));
+
+        // The same voter, key and questions: only the hash of the election differs.
+        code = nextCode();
+        Bytes ofAnother = new BallotMaker(new Election(
+                        shared.id(), Hash.ZERO, electionOf(shared).key(), electionOf(shared).questions()))
+                .make(code, YES);
+        assertRefused(ofAnother, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+        assertRefusedAsOwn(code, ofAnother);
+    }
+
+    private void assertRefusedAsOwn(String code, Bytes answers) throws IOException {
+        Bytes relabelled = withWord(answers, 0, credential -> BallotMaker.credentialOf(shared.id(), code));
+        assertRefused(maker.sign(code, relabelled), Verdict.FALSE_PROOF, PollFault.CHOICE_PROOF);
+    }
+
+    @Test
+    void aPointOfSmallOrderInABallotOrTheList() throws Exception {
+        List<UnaryOperator<Bytes>> changes =
+                List.of(PollReverts::outsideGroup, point -> OF_ORDER_FOUR, point -> OF_ORDER_EIGHT);
+        for (int word : List.of(FIRST_ALPHA, FIRST_BETA, SECOND_ALPHA)) {
+            for (UnaryOperator<Bytes> change : changes) {
+                String code = nextCode();
+                Bytes ballot = maker.sign(code, withWord(maker.make(code, YES), word, change));
+                assertRefused(ballot, Verdict.FALSE_PROOF, PollFault.POINT);
+            }
+        }
+        String code = nextCode();
+        Bytes twin = maker.sign(code, withWord(maker.make(code, YES), 0, PollReverts::outsideGroup));
+        assertRefused(shared, twin, Verdict.NOT_LISTED, new Poll.NotListed());
+        assertCannotBeListed(Words.at(twin, 0));
+    }
+
+    private void assertCannotBeListed(Bytes credential) {
+        String poll = Registrar.newPollId();
+        Registrar list = Registrar.ofCredentials(poll, List.of(credential, BallotMaker.credentialOf(poll, "code")));
+        cluster.propose(list, DAY);
+        assertReverts(PollFault.CREDENTIAL_LIST, () -> cluster.send(list.calls().get(0)));
+    }
+
+    @Test
+    void aPointOfSmallOrderInAMessageOfATrustee() throws Exception {
+        UnaryOperator<Bytes> spoil = PollReverts::outsideGroup;
+        HostileSeat seat = new HostileSeat(cluster);
+        assertReverts(PollFault.TRUSTEES, () -> seat.certify(seat.cheat.certificate(spoil, identity())));
+        assertReverts(PollFault.TRUSTEES, () -> seat.certify(seat.cheat.certificate(identity(), spoil)));
+        List<Bytes> certificates = seat.certify();
+        Bytes commitments = seat.cheat.commitments(certificates, spoil);
+        seat.promise(commitments);
+        assertReverts(PollFault.TRUSTEES, () -> seat.deal(commitments, seat.cheat.honest.shares(certificates)));
+        seat.giveUp();
+
+        seat.dealHonestly();
+        assertReverts(PollFault.TRUSTEES, () -> seat.confirm(spoil));
+        seat.open();
+
+        voteTwice(seat.poll);
+        Files.delete(cluster.seed(seat.poll, 2)); // so the poll waits for the cheat
+        cluster.passDeadline(seat.poll, Phase.CLOSED);
+        Bytes right = Stream.generate(() -> seat.decryption(0))
+                .filter(decryption -> CheatingTrustee.isEven(Words.at(decryption, 1)))
+                .findFirst()
+                .orElseThrow();
+        assertReverts(PollFault.DECRYPTION, () -> seat.decrypt(withWord(right, 0, spoil)));
+        assertReverts(PollFault.DECRYPTION, () -> seat.decrypt(plusOrder(right, 2)));
+        seat.decrypt(right);
+        assertCountedTwo(cluster.await(seat.poll, Phase.COUNTED));
+    }
+
+    @Test
+    void aScalarPlusTheOrderOrOtherJsonForOneBallot() throws Exception {
+        Bytes ballot = maker.make(nextCode(), YES);
+        int last = ballot.size() / Words.SIZE - 1;
+        for (int word : List.of(FIRST_CHALLENGE, FIRST_CHALLENGE + 1, last - 1, last)) {
+            assertRefused(plusOrder(ballot, word), Verdict.MALFORMED, PollFault.SCALAR);
+        }
+        String json = electionOf(shared).write(group, ballot).orElseThrow().json();
+        assertRefused(Bytes.utf8(json), Verdict.MALFORMED, PollFault.MALFORMED);
+        assertRefused(Words.join(List.of(ballot, IDENTITY)), Verdict.MALFORMED, PollFault.MALFORMED);
+
+        cluster.send(new Poll.Cast(shared.id(), ballot));
+        cluster.catchUp();
+        Path file = OtherVerifiers.save(directory, shared.id(), cluster.export(shared));
+        RecordFile record = RecordFile.read(file);
+        assertThat(faultOf(record.with("Ballot", text -> text + " "), file)).isEqualTo(PollFault.MALFORMED);
+        assertThat(faultOf(record.with("Ballot", text -> text.replace("\"response\":\"", "\"response\":\"0")), file))
+                .isEqualTo(PollFault.SCALAR);
+    }
+
+    @Test
+    void anUnlistedOrIdentityCredentialOrAFalseSignature() throws Exception {
+        Bytes unlisted = maker.make(Registrar.newCodes(1).get(0), YES);
+        assertRefused(shared, unlisted, Verdict.NOT_LISTED, new Poll.NotListed());
+        assertRefused(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new Poll.NotListed());
+        assertCannotBeListed(IDENTITY);
+
+        Bytes ballot = maker.make(nextCode(), YES);
+        assertRefused(maker.sign(nextCode(), ballot), Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+        Bytes changed = withWord(ballot, FIRST_BETA, beta -> Words.at(unlisted, FIRST_BETA));
+        assertRefused(changed, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+    }
+
+    @Test
+    void twoBallotsOfACodeAReplayOrALateBallot() throws Exception {
+        CodedPoll poll = cluster.open(3, DAY);
+        BallotMaker own = makerOf(poll);
+        String code = poll.codes().get(0);
+        List<Bytes> rivals = List.of(own.make(code, YES), own.make(code, NO));
+        Future<String> atFirst = threads.submit(() -> lastingVerdict(1, poll, rivals.get(0)));
+        List<String> verdicts = new ArrayList<>(List.of(lastingVerdict(2, poll, rivals.get(1))));
+        verdicts.add(0, atFirst.get());
+        assertThat(verdicts).containsExactlyInAnyOrder("RECORDED", "ALREADY_USED");
+        int winner = verdicts.indexOf("RECORDED");
+        cluster.catchUp();
+
+        assertRefused(poll, rivals.get(1 - winner), Verdict.ALREADY_USED, new Poll.AlreadyUsed());
+        assertThat(cluster.post(3, poll.id(), rivals.get(winner))).isEqualTo("RECORDED");
+        assertThat(cluster.send(new Poll.Cast(poll.id(), rivals.get(winner)))).isOne();
+        assertRefused(shared, rivals.get(winner), Verdict.NOT_LISTED, new Poll.NotListed());
+
+        cluster.voter().vote(poll.id(), poll.codes().get(1), winner == 0 ? NO : YES);
+        Bytes late = own.make(poll.codes().get(2), YES);
+        assertCountedTwo(cluster.passDeadline(poll, Phase.COUNTED));
+        assertRefused(poll, late, Verdict.CLOSED, new Poll.WrongPhase(Phase.COUNTED));
+    }
+
+    /** Sends again while a relay cannot tell, as a voter does. */
+    private String lastingVerdict(int relay, CodedPoll poll, Bytes ballot) throws IOException {
+        Set<String> lasting = Set.of("RECORDED", "ALREADY_USED");
+        await("a verdict", () -> lasting.contains(cluster.post(relay, poll.id(), ballot)));
+        return cluster.post(relay, poll.id(), ballot);
+    }
+
+    @Test
+    void aWrongFactorWithAValidProof() throws Exception {
+        HostileSeat seat = new HostileSeat(cluster);
+        seat.dealHonestly();
+        seat.open();
+        voteTwice(seat.poll);
+        Path seed = cluster.seed(seat.poll, 2);
+        Path away = Files.move(seed, directory.resolve("away")); // so the cheat is among the first three
+        cluster.passDeadline(seat.poll, Phase.CLOSED);
+
+        seat.decrypt(seat.decryption(1));
+        seat.await(Step.DECRYPTION, THRESHOLD);
+        assertReverts(
+                PollFault.RESULT,
+                () -> cluster.send(new Poll.Announce(seat.poll.id(), List.of(1, 3, 4), List.of(0, 1, 1, 1, 1, 1))));
+        Files.move(away, seed);
+
+        Head head = cluster.await(seat.poll, Phase.COUNTED);
+        assertCountedTwo(head);
+        assertThat(head.result().orElseThrow().trustees()).containsExactly(2, 3, 4);
+        assertThat(PollVerifier.verify(OtherVerifiers.save(directory, seat.poll.id(), cluster.export(seat.poll))))
+                .isInstanceOf(PollVerifier.Valid.class);
+    }
+
+    /** Each attempt meets another attack, until none is left. */
+    @Test
+    void aRogueKeyABadShareOrDifferentCertificates() {
+        HostileSeat seat = new HostileSeat(cluster);
+        cancelTheKeysOfTheOthers(seat);
+        showTwoCertificates(seat);
+        dealToTheSecond(seat, (certificates, shares) -> seat.cheat.falseShareFor(certificates.get(1)));
+        dealToTheSecond(seat, (certificates, shares) -> shares.get(2));
+        dealToTheSecond(seat, (certificates, shares) -> withWord(shares.get(1), 0, PollReverts::outsideGroup));
+
+        assertThat(cluster.head(seat.poll).phase()).isEqualTo(Phase.FAILED);
+        assertThat(cluster.query(new Poll.ElectionOf(seat.poll.id()))).isEmpty();
+    }
+
+    private void cancelTheKeysOfTheOthers(HostileSeat seat) {
+        List<Bytes> certificates = seat.certify();
+        seat.promise(seat.cheat.commitments(certificates, identity()));
+        Group.Element known = group.generator();
+        for (Message dealt : seat.await(Step.POLYNOMIAL, SIZE - 1)) {
+            known = group.subtract(known, group.element(Words.at(dealt.body(), 0)).orElseThrow());
+        }
+        Bytes rogue = group.encode(known);
+        assertReverts(
+                new Poll.BrokenPromise(),
+                () -> seat.deal(
+                        seat.cheat.commitments(certificates, point -> rogue), seat.cheat.honest.shares(certificates)));
+        seat.giveUp();
+    }
+
+    private void showTwoCertificates(HostileSeat seat) {
+        List<Bytes> certificates = new ArrayList<>(seat.certify());
+        Bytes second = new CheatingTrustee(SIZE, THRESHOLD, 1).honest.certificate();
+        assertReverts(new Poll.AlreadySent(Step.CERTIFICATE), () -> seat.certify(second));
+        certificates.set(2, new CheatingTrustee(SIZE, THRESHOLD, 3).honest.certificate());
+        Bytes commitments = seat.cheat.commitments(certificates, identity());
+        seat.promise(commitments);
+        assertReverts(PollFault.TRUSTEES, () -> seat.deal(commitments, seat.cheat.honest.shares(certificates)));
+        seat.await(Step.POLYNOMIAL, SIZE - 1);
+        cluster.clock.advance(Duration.ofHours(2)); // the cheat stays silent
+        seat.awaitEndOfAttempt();
+    }
+
+    private void dealToTheSecond(HostileSeat seat, BiFunction<List<Bytes>, List<Bytes>, Bytes> badShare) {
+        List<Bytes> certificates = seat.certify();
+        Bytes commitments = seat.cheat.commitments(certificates, identity());
+        List<Bytes> shares = new ArrayList<>(seat.cheat.honest.shares(certificates));
+        shares.set(1, badShare.apply(certificates, shares));
+        seat.promise(commitments);
+        seat.deal(commitments, shares);
+        seat.awaitEndOfAttempt();
+        assertThat(cluster.head(seat.poll).phase()).isIn(Phase.CEREMONY, Phase.FAILED);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // it replaces the contract
+    void trusteesAskedToDecryptEarlyOrOneBallot() throws Exception {
+        CodedPoll early = cluster.open(2, DAY.multipliedBy(2));
+        voteTwice(early);
+        Instant end = cluster.head(early).deadline().at();
+        assertReverts(new Poll.TooEarly(end), () -> cluster.send(new Poll.Close(early.id())));
+        CodedPoll lonely = cluster.open(2, DAY);
+        cluster.voter().vote(lonely.id(), lonely.codes().get(0), YES);
+
+        cluster.nodes.release(new HastyPoll());
+        cluster.send(new Poll.Close(early.id()));
+        cluster.passDeadline(lonely, Phase.CLOSED);
+        cluster.open(2, DAY); // each trustee takes several rounds for this, and looks at all polls in each
+
+        assertThat(cluster.head(early).phase()).isEqualTo(Phase.CLOSED);
+        assertThat(decrypters(early)).isEmpty();
+        assertThat(decrypters(lonely)).isEmpty();
+        assertThat(cluster.ledger().service(Trustee.class).orElseThrow().warnings())
+                .anyMatch(warning -> warning.contains(lonely.id()) && warning.contains("below the minimum"));
+    }
+
+    @Test
+    void aLostSeed() throws Exception {
+        CodedPoll withThree = cluster.open(2, DAY);
+        CodedPoll withTwo = cluster.open(2, DAY);
+        voteTwice(withThree);
+        voteTwice(withTwo);
+        Files.delete(cluster.seed(withThree, 1));
+        Files.delete(cluster.seed(withTwo, 1));
+        Files.delete(cluster.seed(withTwo, 3));
+
+        cluster.passDeadline(withTwo, Phase.CLOSED);
+        assertCountedTwo(cluster.await(withThree, Phase.COUNTED));
+        assertThat(decrypters(withThree)).containsExactly(2, 3, 4);
+
+        await("two decryptions", () -> decrypters(withTwo).equals(List.of(2, 4)));
+        assertReverts(
+                PollFault.TOO_FEW_DECRYPTIONS,
+                () -> cluster.send(new Poll.Announce(withTwo.id(), List.of(2, 4), List.of(0, 1, 1, 1, 1, 1))));
+        assertThat(cluster.passDeadline(withTwo, Phase.FAILED).result()).isEmpty();
+    }
+
+    @Test
+    void aSeedCodeOrAddressPublished() throws Exception {
+        CodedPoll poll = cluster.open(2, DAY);
+        List<String> secrets = new ArrayList<>(List.of(AttackedCluster.OTHER_ADDRESS));
+        List<Path> seeds = IntStream.rangeClosed(1, SIZE)
+                .mapToObj(trustee -> cluster.seed(poll, trustee))
+                .toList();
+        for (Path seed : seeds) {
+            secrets.add(Files.readString(seed));
+        }
+        for (String code : poll.codes()) {
+            Group.Scalar key = group.reduce(BallotMaker.secretOf(poll.id(), code));
+            Bytes word = key.toBytes();
+            secrets.addAll(List.of(code, code.replace("-", ""), group.decimal(key), word.toHex(), latin(word)));
+        }
+        assertThat(cluster.post(SIZE, poll.id(), IDENTITY)).isEqualTo("MALFORMED");
+        voteTwice(poll);
+        cluster.passDeadline(poll, Phase.COUNTED);
+
+        String blocks = latin(Words.join(AttackedCluster.callsIn(cluster.ledger())));
+        String record = latin(Bytes.wrap(cluster.export(poll)));
+        String log = Files.readString(cluster.log, ISO_8859_1);
+        assertThat(List.of(blocks, record)).allMatch(text -> text.contains(poll.id()));
+        assertThat(log).contains("org.tallystick");
+        assertThat(secrets).noneMatch(blocks::contains).noneMatch(record::contains).noneMatch(log::contains);
+        await("the seeds to be erased", () -> seeds.stream().noneMatch(Files::exists));
+    }
+
+    private static String latin(Bytes bytes) {
+        return new String(bytes.toArray(), ISO_8859_1);
+    }
+
+    @Test
+    void aBallotLeftOutOrCountsChanged() throws Exception {
+        CodedPoll poll = cluster.open(2, DAY);
+        voteTwice(poll);
+        cluster.passDeadline(poll, Phase.COUNTED);
+        Path file = OtherVerifiers.save(directory, poll.id(), cluster.export(poll));
+        RecordFile record = RecordFile.read(file);
+
+        assertThat(faultOf(record.withoutFirstBallot(), file)).isEqualTo(PollFault.TALLY);
+        assertThat(faultOf(record.with("Result", counts -> counts.replace("[0,1,1]", "[0,2,0]")), file))
+                .isEqualTo(PollFault.RESULT);
+        Path cutShort = new RecordFile(record.events().subList(0, 2)).writeLike(file);
+        Poll.Overview proven = cluster.voter().prove(poll.id());
+        assertThat(((PollVerifier.Valid) PollVerifier.verify(cutShort)).differenceFrom(proven))
+                .isPresent();
+        assertThat(((PollVerifier.Valid) PollVerifier.verify(record.writeLike(file))).differenceFrom(proven))
+                .isEmpty();
+    }
+
+    private static PollFault faultOf(RecordFile record, Path original) throws IOException {
+        return ((PollVerifier.Rejected) PollVerifier.verify(record.writeLike(original))).fault();
+    }
+
+    /** At every relay a stranger poses as an honest voter, and a voter sends false proofs; a member sends those to the ledger. */
+    @Test
+    void aFloodOfFalseBallots() throws Exception {
+        List<String> honest = List.of(nextCode(), nextCode(), nextCode());
+        Bytes posing = maker.sign(nextCode(), maker.make(honest.get(0), NO));
+        Bytes unproved = maker.encrypt(nextCode(), List.of(List.of(0, 1, 0), List.of(1, 1, 1)));
+        int before = cluster.head(shared).turnout();
+        AtomicBoolean floods = new AtomicBoolean(true);
+        AtomicInteger answered = new AtomicInteger();
+        Set<String> verdicts = ConcurrentHashMap.newKeySet();
+        List<Future<?>> senders = new ArrayList<>();
+        for (int sender = 0; sender < 2 * SIZE; sender++) {
+            int relay = sender % SIZE + 1;
+            Bytes ballot = sender < SIZE ? posing : unproved;
+            senders.add(threads.submit(() -> {
+                while (floods.get()) {
+                    verdicts.add(cluster.post(relay, shared.id(), ballot));
+                    answered.incrementAndGet();
+                }
+                return null;
+            }));
+        }
+        try {
+            await("the flood", () -> answered.get() >= 200);
+            IntStream.range(0, 50)
+                    .forEach(any -> senders.add(cluster.attacker.call(new Poll.Cast(shared.id(), unproved))));
+            for (String code : honest) {
+                cluster.voter().vote(shared.id(), code, YES);
+            }
+        } finally {
+            floods.set(false);
+        }
+        for (Future<?> sender : senders) {
+            sender.get();
+        }
+        cluster.catchUp();
+        assertThat(verdicts).contains("FALSE_SIGNATURE", "FALSE_PROOF").doesNotContain("RECORDED");
+        assertThat(cluster.head(shared).turnout()).isEqualTo(before + honest.size());
+    }
+}
