@@ -63,7 +63,8 @@ class DocumentsTest {
             "p2p/gateway",
             "p2p/application",
             "consensus",
-            "examples");
+            "examples",
+            "examples/acceptance");
 
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
@@ -140,7 +141,7 @@ class DocumentsTest {
         for (String module : MODULES_WITH_GUARDS) {
             sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
         }
-        for (String document : List.of("reference/threat-model.md", "reference/invariants.md")) {
+        for (String document : List.of("reference/threat-model.md", "reference/invariants.md", "reference/ballots.md")) {
             Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
             while (named.find()) {
                 StringBuilder code = new StringBuilder();
