@@ -30,10 +30,13 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Option;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.Propose;
 import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.examples.municipality.demo.SharedClock;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -70,7 +73,10 @@ final class AttackedCluster implements AutoCloseable {
     record CodedPoll(String id, List<String> codes) {}
 
     AttackedCluster(Path directory) throws IOException {
-        nodes = LocalCluster.in(directory).contract(new Poll()).found();
+        nodes = LocalCluster.in(directory)
+                .builtInContracts(AccessContract.ID)
+                .contract(new Poll())
+                .found();
         try {
             clock = new SharedClock(directory);
             log = directory.resolve("last-node.log");
@@ -120,7 +126,7 @@ final class AttackedCluster implements AutoCloseable {
     }
 
     Head head(CodedPoll poll) {
-        return query(new Poll.HeadOf(poll.id())).orElseThrow();
+        return query(new HeadOf(poll.id())).orElseThrow();
     }
 
     /** Proposes two questions: yes, no or blank; and one or two of three. */
@@ -133,7 +139,7 @@ final class AttackedCluster implements AutoCloseable {
                 .toList();
         List<String> trustees = IntStream.range(0, SIZE).mapToObj(nodes::name).toList();
         Instant opens = clock.instant().minusSeconds(60);
-        nodes.decide(new Poll.Propose(new Terms(
+        nodes.decide(new Propose(new Terms(
                 list.poll(),
                 nodes.name(0),
                 "The bridge",
@@ -156,9 +162,10 @@ final class AttackedCluster implements AutoCloseable {
         registrar.calls().forEach(this::send);
         IntStream.range(0, SIZE)
                 .mapToObj(index -> {
-                    AccountId service = index == 0 ? firstTrustee : governor(index).id();
+                    AccountId service =
+                            index == 0 ? firstTrustee : governor(index).id();
                     return governor(index)
-                            .call(new Poll.Consent(poll.id(), head(poll).terms(), nodes.name(index), service));
+                            .call(new Consent(poll.id(), head(poll).terms(), nodes.name(index), service));
                 })
                 .toList()
                 .forEach(consent -> consent.join().resultOrThrow());
@@ -179,8 +186,8 @@ final class AttackedCluster implements AutoCloseable {
     /** Moves the clock past the end of the poll's present phase, and waits for another. */
     Head passDeadline(CodedPoll poll, Phase next) {
         catchUp();
-        clock.advance(Duration.between(clock.instant(), head(poll).deadline().at())
-                .plusSeconds(1));
+        clock.advance(
+                Duration.between(clock.instant(), head(poll).deadline().at()).plusSeconds(1));
         return await(poll, next);
     }
 
@@ -218,7 +225,8 @@ final class AttackedCluster implements AutoCloseable {
 
     /** The calls in all blocks of a node, also those that have reverted. */
     static List<Bytes> callsIn(Ledger node) {
-        return LongStream.rangeClosed(Math.max(1, node.chain().firstKept()), node.head().height())
+        return LongStream.rangeClosed(
+                        Math.max(1, node.chain().firstKept()), node.head().height())
                 .mapToObj(height -> node.chain().block(height).join().orElseThrow())
                 .flatMap(block -> block.block().transactions().stream())
                 .map(transaction -> transaction.body().call())

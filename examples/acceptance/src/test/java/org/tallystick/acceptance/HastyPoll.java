@@ -8,6 +8,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Close;
 import org.tallystick.contracts.poll.PollRecords.Deadline;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -48,7 +49,7 @@ public final class HastyPoll implements Contract<Call<?>> {
 
     @Override
     public Bytes execute(Call<?> call, CallContext context) throws ContractRevert {
-        if (call instanceof Poll.Close close && head(close, context).phase() == Phase.OPEN) {
+        if (call instanceof Close close && head(close, context).phase() == Phase.OPEN) {
             rewrite(close, context, Phase.OPEN, 0);
             Bytes answer = poll.execute(call, context);
             rewrite(close, context, Phase.CLOSED, SECONDS_TO_COUNT);
@@ -57,11 +58,11 @@ public final class HastyPoll implements Contract<Call<?>> {
         return poll.execute(call, context);
     }
 
-    private Head head(Poll.Close close, CallContext context) {
+    private Head head(Close close, CallContext context) {
         return poll.heads().get(context, new PollId(close.poll())).orElseThrow();
     }
 
-    private void rewrite(Poll.Close close, CallContext context, Phase phase, long seconds) {
+    private void rewrite(Close close, CallContext context, Phase phase, long seconds) {
         Head head = head(close, context);
         Head changed = new Head(
                 head.poll(),

@@ -11,9 +11,17 @@ import org.tallystick.ballot.contract.PlainTrustee;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.secret.CheatingTrustee;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TallyOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Certify;
+import org.tallystick.contracts.poll.TrusteeRecords.Commit;
+import org.tallystick.contracts.poll.TrusteeRecords.Complain;
+import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
+import org.tallystick.contracts.poll.TrusteeRecords.Deal;
+import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -36,7 +44,7 @@ final class HostileSeat {
     }
 
     void certify(Bytes certificate) {
-        cluster.send(new Poll.Certify(poll.id(), attempt, NUMBER, certificate));
+        cluster.send(new Certify(poll.id(), attempt, NUMBER, certificate));
     }
 
     /** Sends a right certificate, and returns those of all. */
@@ -47,12 +55,12 @@ final class HostileSeat {
 
     /** Returns when all have promised. */
     void promise(Bytes commitments) {
-        cluster.send(new Poll.Commit(poll.id(), attempt, NUMBER, Sha256.hash(commitments)));
+        cluster.send(new Commit(poll.id(), attempt, NUMBER, Sha256.hash(commitments)));
         await(Step.PROMISE, SIZE);
     }
 
     void deal(Bytes commitments, List<Bytes> shares) {
-        cluster.send(new Poll.Deal(poll.id(), attempt, NUMBER, commitments, shares));
+        cluster.send(new Deal(poll.id(), attempt, NUMBER, commitments, shares));
     }
 
     /** Takes the first three steps without cheating. */
@@ -64,7 +72,7 @@ final class HostileSeat {
     }
 
     void confirm(UnaryOperator<Bytes> ofKey) {
-        cluster.send(new Poll.Confirm(poll.id(), attempt, NUMBER, cheat.verificationKey(share(), ofKey)));
+        cluster.send(new Confirm(poll.id(), attempt, NUMBER, cheat.verificationKey(share(), ofKey)));
     }
 
     /** Takes the last step without cheating; the others endorse. */
@@ -75,14 +83,15 @@ final class HostileSeat {
 
     /** Ends the attempt. */
     void giveUp() {
-        cluster.send(new Poll.Complain(poll.id(), attempt, NUMBER, NUMBER));
+        cluster.send(new Complain(poll.id(), attempt, NUMBER, NUMBER));
         awaitEndOfAttempt();
     }
 
     void awaitEndOfAttempt() {
         AttackedCluster.await(
                 "the end of attempt " + attempt,
-                () -> cluster.head(poll).attempt() > attempt || cluster.head(poll).phase() != Phase.CEREMONY);
+                () -> cluster.head(poll).attempt() > attempt
+                        || cluster.head(poll).phase() != Phase.CEREMONY);
         attempt++;
         cheat = new CheatingTrustee(SIZE, THRESHOLD, NUMBER);
     }
@@ -91,18 +100,18 @@ final class HostileSeat {
     Bytes decryption(int error) {
         return decrypter.decrypt(
                 share(),
-                LedgerRecord.electionOf(cluster.query(new Poll.OverviewOf(poll.id()))),
-                cluster.query(new Poll.TallyOf(poll.id())).orElseThrow(),
+                LedgerRecord.electionOf(cluster.query(new OverviewOf(poll.id()))),
+                cluster.query(new TallyOf(poll.id())).orElseThrow(),
                 error);
     }
 
     void decrypt(Bytes decryption) {
-        cluster.send(new Poll.Decrypt(poll.id(), NUMBER, decryption));
+        cluster.send(new Decrypt(poll.id(), NUMBER, decryption));
     }
 
     /** The messages of a step, once there are at least some. */
     List<Message> await(Step step, int count) {
-        Poll.MessagesOf query = new Poll.MessagesOf(poll.id(), attempt, step);
+        MessagesOf query = new MessagesOf(poll.id(), attempt, step);
         AttackedCluster.await(count + " of " + step, () -> cluster.query(query).size() >= count);
         return cluster.query(query);
     }

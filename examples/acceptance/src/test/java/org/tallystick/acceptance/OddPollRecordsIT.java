@@ -58,20 +58,13 @@ class OddPollRecordsIT {
     }
 
     @Test
-    void aBallotWithoutRandomness() throws Exception {
-        PollBench poll = open();
-        poll.cast(withRandomness(poll, 0, 0));
-        poll.vote(1, 1);
-
-        assertAllAccept(counted(poll, 1, 2, 3));
-    }
-
-    @Test
-    void ballotsWhoseSumIsTheIdentity() throws Exception {
+    void aBallotWithoutRandomnessAndTwoWhoseSumIsTheIdentity() throws Exception {
         PollBench poll = open();
         poll.cast(withRandomness(poll, 0, 7));
         poll.cast(withRandomness(poll, 1, -7));
-        assertThat(new BigInteger(1, poll.tally().slice(0, Group.SIZE).toArray())).isOne();
+        poll.cast(withRandomness(poll, 2, 0));
+        assertThat(new BigInteger(1, poll.tally().slice(0, Group.SIZE).toArray()))
+                .isOne();
 
         assertAllAccept(counted(poll, 1, 2, 3));
     }
@@ -146,12 +139,13 @@ class OddPollRecordsIT {
                 }
             }
         };
-        Path record = OtherVerifiers.save(
-                directory, poll.id, new RecordStream(queries, rows, Long.MAX_VALUE).readAllBytes());
+        Path record =
+                OtherVerifiers.save(directory, poll.id, new RecordStream(queries, rows, Long.MAX_VALUE).readAllBytes());
 
         assertThat(PollVerifier.verify(record))
                 .isInstanceOfSatisfying(
-                        PollVerifier.Valid.class, valid -> assertThat(valid.differenceFrom(rows)).isEmpty());
+                        PollVerifier.Valid.class,
+                        valid -> assertThat(valid.differenceFrom(rows)).isEmpty());
         OtherVerifiers.assertBeleniosAccepts(record);
         OtherVerifiers.assertSironaAccepts(record);
     }

@@ -36,7 +36,8 @@ final class OtherVerifiers {
     static void assertSironaAccepts(Path record) throws Exception {
         Ended ended = sirona(record);
         assertThat(ended.code()).as(ended.output()).isZero();
-        assertThat(ended.output().strip()).endsWith(RecordFile.read(record).ballots().size() + " ballots found.");
+        assertThat(ended.output().strip())
+                .endsWith(RecordFile.read(record).ballots().size() + " ballots found.");
     }
 
     static Ended verifyBallot(Path setup, String ballot) throws Exception {
@@ -52,13 +53,19 @@ final class OtherVerifiers {
         Ended made = belenios(
                 setup, "generate-ballot", "--privcred", fileWith(setup, code), "--choice", fileWith(setup, choices));
         assertThat(made.code()).as(made.output()).isZero();
-        return made.output().lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow();
+        return made.output()
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .findFirst()
+                .orElseThrow();
     }
 
     static Ended belenios(Path record, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(Programs.find("belenios-tool").toString(), "election"));
+        List<String> command =
+                new ArrayList<>(List.of(Programs.find("belenios-tool").toString(), "election"));
         command.addAll(List.of(arguments));
-        return Programs.attempt(new ProcessBuilder(command).directory(record.getParent().toFile()));
+        return Programs.attempt(
+                new ProcessBuilder(command).directory(record.getParent().toFile()));
     }
 
     static Ended sirona(Path record) throws Exception {

@@ -22,10 +22,14 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.internal.record.BallotMaker;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.contract.Reason;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Invalid;
+import org.tallystick.contracts.poll.PollRecords.OverviewOf;
+import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.model.Bytes;
@@ -77,7 +81,7 @@ abstract class PollAttacks {
     }
 
     Election electionOf(CodedPoll poll) {
-        return LedgerRecord.electionOf(cluster.query(new Poll.OverviewOf(poll.id())));
+        return LedgerRecord.electionOf(cluster.query(new OverviewOf(poll.id())));
     }
 
     BallotMaker makerOf(CodedPoll poll) {
@@ -94,20 +98,18 @@ abstract class PollAttacks {
     /** The result is that of {@link #voteTwice}. */
     static void assertCountedTwo(Head head) {
         assertThat(head.result().orElseThrow().questions())
-                .extracting(Poll.QuestionResult::votes)
+                .extracting(QuestionResult::votes)
                 .containsExactly(List.of(1, 1), List.of(1, 1, 1));
     }
 
     List<Integer> decrypters(CodedPoll poll) {
-        return cluster
-                .query(new Poll.MessagesOf(poll.id(), cluster.head(poll).attempt(), Step.DECRYPTION))
-                .stream()
+        return cluster.query(new MessagesOf(poll.id(), cluster.head(poll).attempt(), Step.DECRYPTION)).stream()
                 .map(Message::trustee)
                 .toList();
     }
 
     void assertRefused(Bytes ballot, Verdict ofRelay, PollFault ofLedger) throws IOException {
-        assertRefused(shared, ballot, ofRelay, new Poll.Invalid(ofLedger));
+        assertRefused(shared, ballot, ofRelay, new Invalid(ofLedger));
     }
 
     /** The next relay refuses a ballot, so does the ledger when a member sends it straight there, and the poll stays as it is. */
@@ -115,12 +117,12 @@ abstract class PollAttacks {
         Head before = cluster.head(poll);
         assertThat(cluster.post(usedRelays++ % AttackedCluster.SIZE + 1, poll.id(), ballot))
                 .isEqualTo(ofRelay.name());
-        assertReverts(ofLedger, () -> cluster.send(new Poll.Cast(poll.id(), ballot)));
+        assertReverts(ofLedger, () -> cluster.send(new Cast(poll.id(), ballot)));
         assertThat(cluster.head(poll)).isEqualTo(before);
     }
 
     static void assertReverts(PollFault fault, ThrowingCallable call) {
-        assertReverts(new Poll.Invalid(fault), call);
+        assertReverts(new Invalid(fault), call);
     }
 
     static void assertReverts(Reason reason, ThrowingCallable call) {

@@ -40,10 +40,20 @@ import org.tallystick.ballot.contract.PollReverts;
 import org.tallystick.ballot.internal.record.BallotMaker;
 import org.tallystick.ballot.internal.secret.CheatingTrustee;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollFault;
+import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
+import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.contracts.poll.PollRecords.Close;
+import org.tallystick.contracts.poll.PollRecords.ElectionOf;
 import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.NotListed;
+import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TooEarly;
+import org.tallystick.contracts.poll.PollRecords.WrongPhase;
+import org.tallystick.contracts.poll.TrusteeRecords.AlreadySent;
+import org.tallystick.contracts.poll.TrusteeRecords.Announce;
+import org.tallystick.contracts.poll.TrusteeRecords.BrokenPromise;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.contracts.poll.internal.Election;
@@ -96,7 +106,10 @@ class PollAttacksIT extends PollAttacks {
         // The same voter, key and questions: only the hash of the election differs.
         code = nextCode();
         Bytes ofAnother = new BallotMaker(new Election(
-                        shared.id(), Hash.ZERO, electionOf(shared).key(), electionOf(shared).questions()))
+                        shared.id(),
+                        Hash.ZERO,
+                        electionOf(shared).key(),
+                        electionOf(shared).questions()))
                 .make(code, YES);
         assertRefused(ofAnother, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
         assertRefusedAsOwn(code, ofAnother);
@@ -120,7 +133,7 @@ class PollAttacksIT extends PollAttacks {
         }
         String code = nextCode();
         Bytes twin = maker.sign(code, withWord(maker.make(code, YES), 0, PollReverts::outsideGroup));
-        assertRefused(shared, twin, Verdict.NOT_LISTED, new Poll.NotListed());
+        assertRefused(shared, twin, Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(Words.at(twin, 0));
     }
 
@@ -171,7 +184,7 @@ class PollAttacksIT extends PollAttacks {
         assertRefused(Bytes.utf8(json), Verdict.MALFORMED, PollFault.MALFORMED);
         assertRefused(Words.join(List.of(ballot, IDENTITY)), Verdict.MALFORMED, PollFault.MALFORMED);
 
-        cluster.send(new Poll.Cast(shared.id(), ballot));
+        cluster.send(new Cast(shared.id(), ballot));
         cluster.catchUp();
         Path file = OtherVerifiers.save(directory, shared.id(), cluster.export(shared));
         RecordFile record = RecordFile.read(file);
@@ -183,8 +196,8 @@ class PollAttacksIT extends PollAttacks {
     @Test
     void anUnlistedOrIdentityCredentialOrAFalseSignature() throws Exception {
         Bytes unlisted = maker.make(Registrar.newCodes(1).get(0), YES);
-        assertRefused(shared, unlisted, Verdict.NOT_LISTED, new Poll.NotListed());
-        assertRefused(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new Poll.NotListed());
+        assertRefused(shared, unlisted, Verdict.NOT_LISTED, new NotListed());
+        assertRefused(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(IDENTITY);
 
         Bytes ballot = maker.make(nextCode(), YES);
@@ -206,15 +219,15 @@ class PollAttacksIT extends PollAttacks {
         int winner = verdicts.indexOf("RECORDED");
         cluster.catchUp();
 
-        assertRefused(poll, rivals.get(1 - winner), Verdict.ALREADY_USED, new Poll.AlreadyUsed());
+        assertRefused(poll, rivals.get(1 - winner), Verdict.ALREADY_USED, new AlreadyUsed());
         assertThat(cluster.post(3, poll.id(), rivals.get(winner))).isEqualTo("RECORDED");
-        assertThat(cluster.send(new Poll.Cast(poll.id(), rivals.get(winner)))).isOne();
-        assertRefused(shared, rivals.get(winner), Verdict.NOT_LISTED, new Poll.NotListed());
+        assertThat(cluster.send(new Cast(poll.id(), rivals.get(winner)))).isOne();
+        assertRefused(shared, rivals.get(winner), Verdict.NOT_LISTED, new NotListed());
 
         cluster.voter().vote(poll.id(), poll.codes().get(1), winner == 0 ? NO : YES);
         Bytes late = own.make(poll.codes().get(2), YES);
         assertCountedTwo(cluster.passDeadline(poll, Phase.COUNTED));
-        assertRefused(poll, late, Verdict.CLOSED, new Poll.WrongPhase(Phase.COUNTED));
+        assertRefused(poll, late, Verdict.CLOSED, new WrongPhase(Phase.COUNTED));
     }
 
     /** Sends again while a relay cannot tell, as a voter does. */
@@ -238,7 +251,7 @@ class PollAttacksIT extends PollAttacks {
         seat.await(Step.DECRYPTION, THRESHOLD);
         assertReverts(
                 PollFault.RESULT,
-                () -> cluster.send(new Poll.Announce(seat.poll.id(), List.of(1, 3, 4), List.of(0, 1, 1, 1, 1, 1))));
+                () -> cluster.send(new Announce(seat.poll.id(), List.of(1, 3, 4), List.of(0, 1, 1, 1, 1, 1))));
         Files.move(away, seed);
 
         Head head = cluster.await(seat.poll, Phase.COUNTED);
@@ -259,7 +272,7 @@ class PollAttacksIT extends PollAttacks {
         dealToTheSecond(seat, (certificates, shares) -> withWord(shares.get(1), 0, PollReverts::outsideGroup));
 
         assertThat(cluster.head(seat.poll).phase()).isEqualTo(Phase.FAILED);
-        assertThat(cluster.query(new Poll.ElectionOf(seat.poll.id()))).isEmpty();
+        assertThat(cluster.query(new ElectionOf(seat.poll.id()))).isEmpty();
     }
 
     private void cancelTheKeysOfTheOthers(HostileSeat seat) {
@@ -267,11 +280,12 @@ class PollAttacksIT extends PollAttacks {
         seat.promise(seat.cheat.commitments(certificates, identity()));
         Group.Element known = group.generator();
         for (Message dealt : seat.await(Step.POLYNOMIAL, SIZE - 1)) {
-            known = group.subtract(known, group.element(Words.at(dealt.body(), 0)).orElseThrow());
+            known = group.subtract(
+                    known, group.element(Words.at(dealt.body(), 0)).orElseThrow());
         }
         Bytes rogue = group.encode(known);
         assertReverts(
-                new Poll.BrokenPromise(),
+                new BrokenPromise(),
                 () -> seat.deal(
                         seat.cheat.commitments(certificates, point -> rogue), seat.cheat.honest.shares(certificates)));
         seat.giveUp();
@@ -280,7 +294,7 @@ class PollAttacksIT extends PollAttacks {
     private void showTwoCertificates(HostileSeat seat) {
         List<Bytes> certificates = new ArrayList<>(seat.certify());
         Bytes second = new CheatingTrustee(SIZE, THRESHOLD, 1).honest.certificate();
-        assertReverts(new Poll.AlreadySent(Step.CERTIFICATE), () -> seat.certify(second));
+        assertReverts(new AlreadySent(Step.CERTIFICATE), () -> seat.certify(second));
         certificates.set(2, new CheatingTrustee(SIZE, THRESHOLD, 3).honest.certificate());
         Bytes commitments = seat.cheat.commitments(certificates, identity());
         seat.promise(commitments);
@@ -307,12 +321,12 @@ class PollAttacksIT extends PollAttacks {
         CodedPoll early = cluster.open(2, DAY.multipliedBy(2));
         voteTwice(early);
         Instant end = cluster.head(early).deadline().at();
-        assertReverts(new Poll.TooEarly(end), () -> cluster.send(new Poll.Close(early.id())));
+        assertReverts(new TooEarly(end), () -> cluster.send(new Close(early.id())));
         CodedPoll lonely = cluster.open(2, DAY);
         cluster.voter().vote(lonely.id(), lonely.codes().get(0), YES);
 
         cluster.nodes.release(new HastyPoll());
-        cluster.send(new Poll.Close(early.id()));
+        cluster.send(new Close(early.id()));
         cluster.passDeadline(lonely, Phase.CLOSED);
         cluster.open(2, DAY); // each trustee takes several rounds for this, and looks at all polls in each
 
@@ -340,7 +354,7 @@ class PollAttacksIT extends PollAttacks {
         await("two decryptions", () -> decrypters(withTwo).equals(List.of(2, 4)));
         assertReverts(
                 PollFault.TOO_FEW_DECRYPTIONS,
-                () -> cluster.send(new Poll.Announce(withTwo.id(), List.of(2, 4), List.of(0, 1, 1, 1, 1, 1))));
+                () -> cluster.send(new Announce(withTwo.id(), List.of(2, 4), List.of(0, 1, 1, 1, 1, 1))));
         assertThat(cluster.passDeadline(withTwo, Phase.FAILED).result()).isEmpty();
     }
 
@@ -368,7 +382,10 @@ class PollAttacksIT extends PollAttacks {
         String log = Files.readString(cluster.log, ISO_8859_1);
         assertThat(List.of(blocks, record)).allMatch(text -> text.contains(poll.id()));
         assertThat(log).contains("org.tallystick");
-        assertThat(secrets).noneMatch(blocks::contains).noneMatch(record::contains).noneMatch(log::contains);
+        assertThat(secrets)
+                .noneMatch(blocks::contains)
+                .noneMatch(record::contains)
+                .noneMatch(log::contains);
         await("the seeds to be erased", () -> seeds.stream().noneMatch(Files::exists));
     }
 
@@ -388,7 +405,7 @@ class PollAttacksIT extends PollAttacks {
         assertThat(faultOf(record.with("Result", counts -> counts.replace("[0,1,1]", "[0,2,0]")), file))
                 .isEqualTo(PollFault.RESULT);
         Path cutShort = new RecordFile(record.events().subList(0, 2)).writeLike(file);
-        Poll.Overview proven = cluster.voter().prove(poll.id());
+        Overview proven = cluster.voter().prove(poll.id());
         assertThat(((PollVerifier.Valid) PollVerifier.verify(cutShort)).differenceFrom(proven))
                 .isPresent();
         assertThat(((PollVerifier.Valid) PollVerifier.verify(record.writeLike(file))).differenceFrom(proven))
@@ -422,9 +439,10 @@ class PollAttacksIT extends PollAttacks {
             }));
         }
         try {
-            await("the flood", () -> answered.get() >= 200);
-            IntStream.range(0, 50)
-                    .forEach(any -> senders.add(cluster.attacker.call(new Poll.Cast(shared.id(), unproved))));
+            await(
+                    "the flood",
+                    () -> answered.get() >= 200 && verdicts.containsAll(Set.of("FALSE_SIGNATURE", "FALSE_PROOF")));
+            IntStream.range(0, 50).forEach(any -> senders.add(cluster.attacker.call(new Cast(shared.id(), unproved))));
             for (String code : honest) {
                 cluster.voter().vote(shared.id(), code, YES);
             }
@@ -435,7 +453,7 @@ class PollAttacksIT extends PollAttacks {
             sender.get();
         }
         cluster.catchUp();
-        assertThat(verdicts).contains("FALSE_SIGNATURE", "FALSE_PROOF").doesNotContain("RECORDED");
+        assertThat(verdicts).doesNotContain("RECORDED");
         assertThat(cluster.head(shared).turnout()).isEqualTo(before + honest.size());
     }
 }

@@ -29,7 +29,9 @@ final class Programs {
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             boolean ended = process.waitFor(5, TimeUnit.MINUTES);
-            assertThat(ended).as("%s%n%s", command.command(), Files.readString(log)).isTrue();
+            assertThat(ended)
+                    .as("%s%n%s", command.command(), Files.readString(log))
+                    .isTrue();
             return new Ended(process.exitValue(), Files.readString(log));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);

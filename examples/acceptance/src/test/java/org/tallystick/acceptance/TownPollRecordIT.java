@@ -55,7 +55,8 @@ class TownPollRecordIT extends TownBrowser {
         Asked bridge = Asked.oneOf("Een brug in Fryslân, of 橋?", YES, NO);
         Asked plans = Asked.between(0, 2, "Hangi planı / أي خطة؟", List.of(TREES, CAFE));
         poll = desk.open(
-                desk.outline("De \"Brêge\" 🌉", "A\\B </script> \\u0041", Duration.ofHours(1), 2, bridge, plans), VOTERS);
+                desk.outline("De \"Brêge\" 🌉", "A\\B </script> \\u0041", Duration.ofHours(1), 2, bridge, plans),
+                VOTERS);
         opened = desk.voter().prove(poll.id());
 
         Path setup = OtherVerifiers.save(directory, poll.id(), download("record.bel?ballots=0"));
@@ -77,7 +78,8 @@ class TownPollRecordIT extends TownBrowser {
     private void voteInThePage(int voter, String... answers) {
         Page page = visitor(language, 360, desk.address(poll.id(), poll.codes().get(voter)));
         for (String answer : answers) {
-            first(page.locator("label", new Page.LocatorOptions().setHasText(answer))).click();
+            first(page.locator("label", new Page.LocatorOptions().setHasText(answer)))
+                    .click();
         }
         press(page, "Verstuur mijn stem");
         read(page, "Uw stem is ontvangen");
@@ -85,7 +87,10 @@ class TownPollRecordIT extends TownBrowser {
     }
 
     private byte[] download(String file) throws IOException {
-        try (InputStream in = town.uri().resolve("/relay/polls/" + poll.id() + "/" + file).toURL().openStream()) {
+        try (InputStream in = town.uri()
+                .resolve("/relay/polls/" + poll.id() + "/" + file)
+                .toURL()
+                .openStream()) {
             return in.readAllBytes();
         }
     }
@@ -111,8 +116,7 @@ class TownPollRecordIT extends TownBrowser {
                 .writeLike(record);
 
         assertWeReject(spoiled, "RESULT");
-        show(OtherVerifiers.belenios(spoiled, "verify"));
-        show(OtherVerifiers.sirona(spoiled));
+        assertFails(OtherVerifiers.belenios(spoiled, "verify"), "check_result failed");
     }
 
     /** Version 3.0 of the reference program does not add the ballots up. */
@@ -121,35 +125,36 @@ class TownPollRecordIT extends TownBrowser {
         Path spoiled = RecordFile.read(record).withoutFirstBallot().writeLike(record);
 
         assertWeReject(spoiled, "TALLY");
-        show(OtherVerifiers.belenios(spoiled, "verify"));
-        show(OtherVerifiers.sirona(spoiled));
+        assertFails(OtherVerifiers.sirona(spoiled), "SIRONA");
     }
 
     @Test
     void aSignedBallotWithAHundredVotesFails() throws Exception {
         Election election = LedgerRecord.electionOf(opened);
-        Bytes ballot = new BallotMaker(election)
-                .encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
+        Bytes ballot =
+                new BallotMaker(election).encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
         String json = election.write(Group.unmetered(), ballot).orElseThrow().json();
         RecordFile content = RecordFile.read(record);
         Path spoiled = content.with("Ballot", valid -> json).writeLike(record);
 
         assertWeReject(spoiled, "CHOICE_PROOF");
-        show(OtherVerifiers.verifyBallot(content.setupAlone().writeLike(record), json));
-        show(OtherVerifiers.sirona(spoiled));
+        assertFails(OtherVerifiers.verifyBallot(content.setupAlone().writeLike(record), json), "InvalidBallot");
     }
 
-    private static void show(Ended ended) {
-        System.out.println("SHOW " + ended);
+    private static void assertFails(Ended ended, String reason) {
+        assertThat(ended.output()).contains(reason);
+        assertThat(ended.code()).isNotZero();
     }
 
     @Test
     void noNameAddressOrCodeIsInABlockOrTheExport() throws Exception {
-        String blocks = new String(Words.join(AttackedCluster.callsIn(town.ledger())).toArray(), ISO_8859_1);
+        String blocks =
+                new String(Words.join(AttackedCluster.callsIn(town.ledger())).toArray(), ISO_8859_1);
 
         for (String published : List.of(blocks, Files.readString(record, ISO_8859_1))) {
             assertThat(List.of(poll.id())).allMatch(published::contains);
-            assertThat(IntStream.rangeClosed(1, VOTERS).mapToObj(PollDesk::nameOf)).noneMatch(published::contains);
+            assertThat(IntStream.rangeClosed(1, VOTERS).mapToObj(PollDesk::nameOf))
+                    .noneMatch(published::contains);
             assertThat(List.of("9999 LL")).noneMatch(published::contains);
             assertThat(poll.codes()).noneMatch(published::contains);
         }

@@ -141,7 +141,8 @@ class DocumentsTest {
         for (String module : MODULES_WITH_GUARDS) {
             sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
         }
-        for (String document : List.of("reference/threat-model.md", "reference/invariants.md", "reference/ballots.md")) {
+        for (String document :
+                List.of("reference/threat-model.md", "reference/invariants.md", "reference/ballots.md")) {
             Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
             while (named.find()) {
                 StringBuilder code = new StringBuilder();
