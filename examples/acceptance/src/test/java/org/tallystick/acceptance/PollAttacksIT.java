@@ -62,7 +62,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** The table of attacks in {@code docs/reference/ballots.md}, on four nodes. Those on the page are in {@code TownVoteIT}. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PollAttacksIT extends PollAttacks {
     // Places of words in a ballot.
     private static final int FIRST_ALPHA = 1;
@@ -269,10 +268,15 @@ class PollAttacksIT extends PollAttacks {
         showTwoCertificates(seat);
         dealToTheSecond(seat, (certificates, shares) -> seat.cheat.falseShareFor(certificates.get(1)));
         dealToTheSecond(seat, (certificates, shares) -> shares.get(2));
-        dealToTheSecond(seat, (certificates, shares) -> withWord(shares.get(1), 0, PollReverts::outsideGroup));
+        dealToTheSecond(seat, (certificates, shares) -> withSmallOrderPart(shares.get(1)));
 
         assertThat(cluster.head(seat.poll).phase()).isEqualTo(Phase.FAILED);
         assertThat(cluster.query(new ElectionOf(seat.poll.id()))).isEmpty();
+    }
+
+    private static Bytes withSmallOrderPart(Bytes sealed) {
+        Bytes alpha = PollReverts.outsideGroup(Words.at(sealed, 0));
+        return Words.join(List.of(alpha, sealed.slice(Words.SIZE, sealed.size() - Words.SIZE)));
     }
 
     private void cancelTheKeysOfTheOthers(HostileSeat seat) {
@@ -315,26 +319,25 @@ class PollAttacksIT extends PollAttacks {
         assertThat(cluster.head(seat.poll).phase()).isIn(Phase.CEREMONY, Phase.FAILED);
     }
 
+    /** {@code SeedHolderTest} has the same attacks by a contract that lies. */
     @Test
-    @Order(Integer.MAX_VALUE) // it replaces the contract
     void trusteesAskedToDecryptEarlyOrOneBallot() throws Exception {
-        CodedPoll early = cluster.open(2, DAY.multipliedBy(2));
-        voteTwice(early);
-        Instant end = cluster.head(early).deadline().at();
-        assertReverts(new TooEarly(end), () -> cluster.send(new Close(early.id())));
-        CodedPoll lonely = cluster.open(2, DAY);
-        cluster.voter().vote(lonely.id(), lonely.codes().get(0), YES);
+        HostileSeat seat = new HostileSeat(cluster);
+        CodedPoll poll = seat.poll;
+        seat.dealHonestly();
+        seat.open();
+        cluster.voter().vote(poll.id(), poll.codes().get(0), YES);
+        cluster.catchUp();
+        Instant end = cluster.head(poll).deadline().at();
+        assertReverts(new TooEarly(end), () -> cluster.send(new Close(poll.id())));
+        assertReverts(new WrongPhase(Phase.OPEN), () -> seat.decrypt(seat.decryption(0)));
 
-        cluster.nodes.release(new HastyPoll());
-        cluster.send(new Close(early.id()));
-        cluster.passDeadline(lonely, Phase.CLOSED);
-        cluster.open(2, DAY); // each trustee takes several rounds for this, and looks at all polls in each
-
-        assertThat(cluster.head(early).phase()).isEqualTo(Phase.CLOSED);
-        assertThat(decrypters(early)).isEmpty();
-        assertThat(decrypters(lonely)).isEmpty();
-        assertThat(cluster.ledger().service(Trustee.class).orElseThrow().warnings())
-                .anyMatch(warning -> warning.contains(lonely.id()) && warning.contains("below the minimum"));
+        cluster.passDeadline(poll, Phase.VOID);
+        assertReverts(new WrongPhase(Phase.VOID), () -> seat.decrypt(seat.decryption(0)));
+        await(
+                "the seeds to be erased",
+                () -> IntStream.rangeClosed(2, SIZE).noneMatch(trustee -> Files.exists(cluster.seed(poll, trustee))));
+        assertThat(decrypters(poll)).isEmpty();
     }
 
     @Test
@@ -381,7 +384,7 @@ class PollAttacksIT extends PollAttacks {
         String record = latin(Bytes.wrap(cluster.export(poll)));
         String log = Files.readString(cluster.log, ISO_8859_1);
         assertThat(List.of(blocks, record)).allMatch(text -> text.contains(poll.id()));
-        assertThat(log).contains("org.tallystick");
+        assertThat(log).contains("the gateway is at");
         assertThat(secrets)
                 .noneMatch(blocks::contains)
                 .noneMatch(record::contains)

@@ -125,7 +125,7 @@ class TownPollRecordIT extends TownBrowser {
         Path spoiled = RecordFile.read(record).withoutFirstBallot().writeLike(record);
 
         assertWeReject(spoiled, "TALLY");
-        assertFails(OtherVerifiers.sirona(spoiled), "SIRONA");
+        assertFails(OtherVerifiers.sirona(spoiled), "Encrypted tally is incorrect");
     }
 
     @Test

@@ -97,6 +97,6 @@ public final class CheatingTrustee {
     }
 
     private Scalar plain(SecretScalar secret) {
-        return group.parseDecimal(secret.toDecimal()).orElseThrow();
+        return group.scalar(Bytes.wrap(secret.toBytes())).orElseThrow();
     }
 }
