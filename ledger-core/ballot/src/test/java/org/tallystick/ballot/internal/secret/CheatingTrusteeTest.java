@@ -19,8 +19,12 @@ class CheatingTrusteeTest {
         List<CheatingTrustee> all = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new CheatingTrustee(3, 2, number))
                 .toList();
-        List<Bytes> certificates = all.stream().map(each -> each.certificate(identity(), identity())).toList();
-        List<Bytes> commitments = all.stream().map(each -> each.commitments(certificates, identity())).toList();
+        List<Bytes> certificates = all.stream()
+                .map(each -> each.certificate(identity(), identity()))
+                .toList();
+        List<Bytes> commitments = all.stream()
+                .map(each -> each.commitments(certificates, identity()))
+                .toList();
         List<Bytes> sealed = new ArrayList<>();
         all.forEach(each -> sealed.add(each.honest.shares(certificates).get(0)));
         CheatingTrustee first = all.get(0);
@@ -28,7 +32,8 @@ class CheatingTrusteeTest {
 
         assertThat(ceremony.isCertificate(1, certificates.get(0))).isTrue();
         assertThat(ceremony.areCommitments(1, certificates, commitments.get(0))).isTrue();
-        assertThat(ceremony.isVerificationKey(1, certificates.get(0), commitments, key)).isTrue();
+        assertThat(ceremony.isVerificationKey(1, certificates.get(0), commitments, key))
+                .isTrue();
 
         sealed.set(1, all.get(1).falseShareFor(certificates.get(0)));
         assertThat(first.honest.receive(certificates, commitments, sealed)).isEqualTo(new TrusteeSecrets.FalseShare(2));
