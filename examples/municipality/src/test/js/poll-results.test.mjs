@@ -30,13 +30,13 @@ test('each winner shows what is left of the budget, in the order in which the co
   ]);
 });
 
-test('a poll whose election is fixed is open only from its first moment', () => {
-  const opens = '2027-03-05T08:00:00Z';
-  /** @type {(phase: string, later: number) => string} */
-  const standing = (phase, later) => standingOf({ head: { phase }, terms: { opens } }, Date.parse(opens) + later);
-  assert.deepEqual([standing('OPEN', -1), standing('OPEN', 0)], ['SOON', 'OPEN']);
+test('a poll whose election is fixed is open only from its first moment', async () => {
+  /** @type {(phase: string, hasBegun?: boolean) => Promise<string>} */
+  const standing = (phase, hasBegun = true) =>
+    standingOf(/** @type {any} */ ({ takesBallots: async () => hasBegun }), /** @type {any} */ ({ head: { phase } }));
+  assert.deepEqual([await standing('OPEN', false), await standing('OPEN')], ['SOON', 'OPEN']);
   assert.deepEqual(
-    [standing('KEYED', 1), standing('CLOSED', 1), standing('VOID', 1)],
+    [await standing('KEYED'), await standing('CLOSED'), await standing('VOID')],
     ['PREPARING', 'COUNTING', 'VOID'],
   );
 });

@@ -12,25 +12,23 @@ import {
 
 const CODE = 'abcde-fghijk-mnopq-rstuvw';
 const POLL = 'TestPo11Number1';
-const OPENS = '2030-01-02T00:00:00Z';
-const EARLIER = '2030-01-01T00:00:00Z';
 const VOTE = { tracker: 'first' };
 const MINUTE = 60_000;
 
 /**
  * Relays that prove one poll.
  * @param {string} phase
- * @param {{isFixed?: boolean, isListed?: boolean, vote?: object, block?: string, clock?: string}} [facts]
+ * @param {{isFixed?: boolean, isListed?: boolean, vote?: object, hasBegun?: boolean}} [facts]
  * @returns {any}
  */
-function relaysOf(phase, { isFixed = true, isListed = true, vote, block = OPENS, clock = block } = {}) {
+function relaysOf(phase, { isFixed = true, isListed = true, vote, hasBegun = true } = {}) {
   const election = isFixed ? { uuid: POLL } : undefined;
-  const poll = { head: { poll: POLL, phase }, terms: { opens: OPENS }, proof: { time: block }, election };
+  const poll = { head: { poll: POLL, phase }, election };
   return {
     findPoll: async () => (isListed ? POLL : undefined),
     provePoll: async (/** @type {string} */ id) => (id === POLL ? poll : undefined),
     proveVoter: async () => ({ isListed, vote }),
-    time: async () => Date.parse(clock),
+    takesBallots: async () => hasBegun,
     cast: async () => vote,
   };
 }
@@ -40,9 +38,8 @@ test('each phase of a poll tells a voter where the code stands', async () => {
     [relaysOf('CEREMONY', { isFixed: false }), 'notYetOpen'],
     [relaysOf('FAILED', { isFixed: false }), 'cancelled'],
     [relaysOf('WITHDRAWN'), 'cancelled'],
-    [relaysOf('OPEN', { block: EARLIER }), 'notYetOpen'],
-    [relaysOf('OPEN', { block: EARLIER, clock: OPENS }), 'open'],
-    [relaysOf('OPEN', { clock: EARLIER }), 'open'],
+    [relaysOf('OPEN', { hasBegun: false }), 'notYetOpen'],
+    [relaysOf('OPEN'), 'open'],
     [relaysOf('OPEN', { vote: VOTE }), 'used'],
     [relaysOf('CLOSED', { vote: VOTE }), 'counting'],
     [relaysOf('COUNTED', { vote: VOTE }), 'counted'],

@@ -11,6 +11,7 @@ import { CODE, UUID, electionBytes, question } from './made-up-election.mjs';
 /**
  * @typedef {object} MadeUpRelay
  * @property {number} [height]
+ * @property {string[]} [recoveries] over which its proofs lead
  * @property {(table: string, key: any) => unknown} [row]
  * @property {() => unknown} [answer] to any request but a proof
  */
@@ -36,11 +37,15 @@ function relaysOf(t, ...madeUp) {
     return { json: async () => answer };
   });
   /** @type {any} */
-  const connectTo = async (/** @type {string} */ url) => ({
+  const connectTo = async (/** @type {string} */ url, /** @type {any} */ { acceptRecoveries = [] }) => ({
     async proveRow(/** @type {string} */ _, /** @type {string} */ table, /** @type {unknown} */ key) {
       requests.push(`${url} ${table}`);
-      const { height = 5, row } = madeUp[Number(url)];
-      return { height: String(height), value: (await row?.(table, key)) ?? null };
+      const { height = 5, row, recoveries = [] } = madeUp[Number(url)];
+      if (!recoveries.every((id) => acceptRecoveries.includes(id))) {
+        throw new LedgerError('RECOVERY_NOT_ACCEPTED');
+      }
+      const value = (await row?.(table, key)) ?? null;
+      return { height: String(height), value, recoveries: recoveries.map((id) => ({ id })) };
     },
   });
   // A relay that answers does so without a timer, so it is in time however slow the machine is.
@@ -86,6 +91,33 @@ test('a typed code finds its poll, although one relay hides it and lists nonsens
   assert.deepEqual(await relays.listPolls(), [`${UUID}2`, UUID]);
   assert.equal(await relays.findPoll(CODE), UUID);
   assert.equal(await relays.findPoll(CODE.toUpperCase()), undefined);
+});
+
+test('a typed code that the first relay has does not wait for a silent one', async (t) => {
+  const { relays, requests } = relaysOf(t, { answer: () => ({ polls: [UUID] }), row: () => ({}) }, { answer: never });
+  assert.equal(await relays.findPoll(CODE), UUID);
+  assert.deepEqual(requests, ['0/polls undefined', '0 voters']);
+});
+
+test('a forged letter and one dishonest relay cannot bring in another ledger or recovery', async (t) => {
+  const { relays } = relaysOf(t, { recoveries: ['real'] }, { recoveries: ['real', 'rogue'], row: () => 'another key' });
+  await assert.rejects(relays.forLetter({ chainId: 'made up' }), { reason: 'WRONG_CHAIN' });
+  const forLetter = await relays.forLetter({ recoveries: ['real', 'rogue'] });
+  assert.equal((await forLetter.proveRow('elections', {})).value, null);
+  await assert.rejects((await relays.forLetter({})).proveRow('terms', {}), { reason: 'RECOVERY_NOT_ACCEPTED' });
+});
+
+test('a poll begins by the time of its proof, for which no relay is asked, or by any clock', async (t) => {
+  const [before, opens] = ['2030-01-01T00:00:00Z', '2030-01-02T00:00:00Z'];
+  /** @type {(time: string, phase?: string) => any} */
+  const pollAt = (time, phase = 'OPEN') => ({ head: { phase }, terms: { opens }, proof: { time } });
+  const clock = (/** @type {string} */ time) => ({ answer: () => ({ time }) });
+  const { relays, requests } = relaysOf(t, clock(before), { answer: never });
+  assert.equal(await relays.takesBallots(pollAt(opens)), true);
+  assert.equal(await relays.takesBallots(pollAt(opens, 'CLOSED')), false);
+  assert.deepEqual(requests, []);
+  assert.equal(await relays.takesBallots(pollAt(before)), false);
+  assert.equal(await relaysOf(t, clock(before), clock(opens)).relays.takesBallots(pollAt(before)), true);
 });
 
 test('a ballot goes on, in the same bytes, past a silent relay, one that drops it and one that refuses it', async (t) => {

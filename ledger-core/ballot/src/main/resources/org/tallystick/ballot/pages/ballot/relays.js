@@ -2,7 +2,7 @@
 import { fromHex } from '../../js/client/bytes.js';
 import { connect } from '../../js/client/client.js';
 import { pause } from '../../js/client/connection.js';
-import { LedgerError, checkProven } from '../../js/client/errors.js';
+import { LedgerError, check, checkProven } from '../../js/client/errors.js';
 import { deriveCredential } from './codes.js';
 import { readElection, toCompact } from './election.js';
 
@@ -93,6 +93,23 @@ export class Relays {
     return new Relays([url, others?.relays ?? []].flat().map(String), { ...trust, chainId });
   }
 
+  /**
+   * The relays for a letter or a link, which anybody can forge. With one dishonest relay it could name a made-up ledger,
+   * in which the poll has another key. So its ledger and its recoveries count only if the first relay has them too.
+   * @param {{chainId?: string, recoveries?: string[]}} letter
+   * @returns {Promise<Relays>}
+   * @throws {LedgerError} WRONG_CHAIN, or as `proveRow` does
+   */
+  async forLetter({ chainId = this.#trust.chainId, recoveries = [] }) {
+    check(chainId === this.#trust.chainId, `${this.url} serves another ledger`, 'WRONG_CHAIN');
+    if (recoveries.length === 0) {
+      return this;
+    }
+    const first = this.#like([this.url], { ...this.#trust, acceptRecoveries: recoveries });
+    const anyRow = await first.proveRow('heads', { poll: 'none' });
+    return this.#like(this.#urls, { ...this.#trust, acceptRecoveries: anyRow.recoveries.map(({ id }) => id) });
+  }
+
   /** The relay that has last given a good answer. */
   get url() {
     return this.#urls[0];
@@ -110,12 +127,16 @@ export class Relays {
   }
 
   /**
-   * The latest time that a relay tells, in Unix milliseconds. It is a hint, but better than the clock of a phone.
-   * @throws {LedgerError} UNREACHABLE
+   * Whether a poll is open and has begun. The last block of a quiet ledger can be old, so any relay's clock counts too.
+   * That is a hint, but better than the clock of a phone.
+   * @param {ProvenPoll} poll
+   * @returns {Promise<boolean>}
    */
-  async time() {
-    const reports = await fulfilled(this.#urls.map((url) => ask(`${url}/health/ready`, this.#patience)));
-    return Math.max(...reports.map(({ time }) => Date.parse(time) || 0));
+  async takesBallots({ head, terms, proof }) {
+    const hasBegunAt = (/** @type {string} */ time) => Date.parse(time) >= Date.parse(terms.opens);
+    const confirm = async (/** @type {string} */ url) =>
+      hasBegunAt((await ask(`${url}/health/ready`, this.#patience)).time) || Promise.reject(new Error('not yet'));
+    return head.phase === 'OPEN' && (hasBegunAt(proof.time) || Promise.any(this.#urls.map(confirm)).catch(() => false));
   }
 
   /**
@@ -173,6 +194,12 @@ export class Relays {
    * @throws {LedgerError} as `proveRow` does
    */
   async findPoll(code) {
+    const first = this.#like([this.url], this.#trust); // if it has the code, a silent relay holds up no voter
+    return (await first.#search(code).catch(() => undefined)) ?? this.#search(code);
+  }
+
+  /** @param {string} code */
+  async #search(code) {
     let present = Infinity; // so all relays are asked once, and tell how far the ledger is
     for (const poll of await this.listPolls()) {
       const { credential } = await deriveCredential(poll, code);
@@ -258,6 +285,14 @@ export class Relays {
       return client.proveRow(CONTRACT, table, key);
     };
     return inTime(prove(), url, this.#patience);
+  }
+
+  /**
+   * @param {string[]} urls
+   * @param {Trust & {chainId: string}} trust
+   */
+  #like(urls, trust) {
+    return new Relays(urls, trust, { patience: this.#patience, connectTo: this.#connect });
   }
 
   /** @param {string} url */

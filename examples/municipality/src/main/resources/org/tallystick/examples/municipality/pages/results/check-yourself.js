@@ -71,6 +71,10 @@ export function checkYourself(poll, relay, signal) {
       compareWithLedger(record, poll);
       return { record, poll };
     });
+  if (poll.head.phase === 'CLOSED') {
+    // The result can come at any moment, and the longer record would then be called false.
+    return card(t('yourself.title'), otherPrograms(poll, relay));
+  }
   const result = output();
   return card(
     t('yourself.title'),

@@ -24,12 +24,12 @@ async function proveAll(relays, ids) {
 }
 
 /**
+ * @param {Relays} relays
  * @param {ProvenPoll} poll
- * @param {number} now
  */
-function pollCard(poll, now) {
+async function pollCard(relays, poll) {
   const { head, terms } = poll;
-  const standing = standingOf(poll, now);
+  const standing = await standingOf(relays, poll);
   const title = el('h2', link(pathTo('results/poll', { id: head.poll }), terms.name));
   return card(
     null,
@@ -42,12 +42,12 @@ function pollCard(poll, now) {
 /** @returns {Promise<Child>} */
 export async function drawList() {
   const relays = await findRelays();
-  const [ids, now] = await Promise.all([relays.listPolls(), relays.time()]);
+  const ids = await relays.listPolls();
   const polls = await proveAll(relays, ids.slice(0, MAX_POLLS));
   const missing = ids.length - polls.length;
   return [
     el('p.lead', t(ids.length > 0 ? 'list.lead' : 'list.none')),
     missing > 0 && note('warn', t('list.missing', { count: missing })),
-    polls.map((poll) => pollCard(poll, now)),
+    await Promise.all(polls.map((poll) => pollCard(relays, poll))),
   ];
 }

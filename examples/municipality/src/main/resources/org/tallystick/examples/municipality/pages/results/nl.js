@@ -49,6 +49,7 @@ export default {
   'chart.left': 'Kost {cost}; {left} over',
 
   'origin.title': 'Waar deze cijfers vandaan komen',
+  'origin.organiser': 'Deze peiling wordt gehouden door {name}.',
   'origin.trustees':
     'De sleutel van de stemmen is verdeeld over {names}. Alleen {threshold} van hen samen kunnen hem gebruiken.',
   'origin.proved':

@@ -49,6 +49,7 @@ function charts(poll) {
 function origin({ terms, proof }) {
   return card(
     t('origin.title'),
+    el('p', t('origin.organiser', { name: organisations([terms.organiser]) })),
     el('p', t('origin.trustees', { names: organisations(terms.trustees), threshold: terms.threshold })),
     el('p', t('origin.proved', { names: organisations(proof.signers), time: proof.time })),
     proof.recoveries.map(({ height }) => note('warn', t('origin.recovery', { height }))),
@@ -63,13 +64,13 @@ function origin({ terms, proof }) {
  */
 async function drawProven(id, signal) {
   const relays = await findRelays();
-  const [poll, now] = await Promise.all([relays.provePoll(id), relays.time()]);
+  const poll = await relays.provePoll(id);
   if (!poll) {
     refuse('NoPollHere');
   }
   const { terms, election } = poll;
   const { name, description } = election ?? terms;
-  const standing = standingOf(poll, now);
+  const standing = await standingOf(relays, poll);
   const hasRecord = election && standing !== 'SOON' && standing !== 'WITHDRAWN';
   return [
     card(name, description && el('p', description), hasRecord && turnoutFigures(poll), standingWords(poll, standing)),

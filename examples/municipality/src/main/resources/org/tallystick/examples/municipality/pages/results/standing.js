@@ -1,4 +1,5 @@
 // Where a poll stands, in the words of the public.
+/** @import { ProvenPoll, Relays } from '../ballot/relays.js' */
 
 /** @typedef {'PREPARING' | 'SOON' | 'OPEN' | 'COUNTING' | 'COUNTED' | 'VOID' | 'WITHDRAWN' | 'FAILED'} Standing */
 
@@ -9,13 +10,14 @@ const OF_PHASE = { CLOSED: 'COUNTING', COUNTED: 'COUNTED', VOID: 'VOID', WITHDRA
 const TONES = { OPEN: 'good', COUNTED: 'good', VOID: 'bad', FAILED: 'bad' };
 
 /**
- * @param {{head: {phase: string}, terms: {opens: string}}} poll
- * @param {number} now Unix milliseconds
- * @returns {Standing}
+ * @param {Relays} relays
+ * @param {ProvenPoll} poll
+ * @returns {Promise<Standing>}
  */
-export function standingOf({ head, terms }, now) {
+export async function standingOf(relays, poll) {
+  const { head } = poll;
   if (head.phase === 'OPEN') {
-    return now < Date.parse(terms.opens) ? 'SOON' : 'OPEN';
+    return (await relays.takesBallots(poll)) ? 'OPEN' : 'SOON';
   }
   return OF_PHASE[head.phase] ?? 'PREPARING';
 }

@@ -23,7 +23,7 @@ export default {
   'promised.secret': 'A vote is secret.',
   'promisedWhy.secret':
     'The voter’s own device locks it. Several organisations share the key, and together they open only the totals. ' +
-    'The municipality cannot read a vote on its own.',
+    'No organisation can open a locked vote on its own.',
   'promised.counted': 'A voter can check that the vote counts.',
   'promisedWhy.counted': 'The code in the letter shows that, also after the poll. It does not show the choice.',
   'promised.right': 'Everybody can check the result.',
@@ -34,7 +34,8 @@ export default {
     'the choice. The first vote is final.',
   'limit.device': 'A safe device and page.',
   'limitWhy.device':
-    'A phone or computer with bad software can read or change a vote. So can the organisation that serves the page.',
+    'A phone or computer with bad software can read or change a vote before it is locked. So can the organisation ' +
+    'that serves the page, which is usually the municipality.',
   'limit.registrar': 'Honest handling of the letters.',
   'limitWhy.registrar':
     'The municipality and its printer know the codes. They could vote for another person, who would then see ' +
@@ -43,13 +44,16 @@ export default {
   'limit.forEver': 'Secrecy for ever.',
   'limitWhy.forEver':
     'The locked votes stay public. If enough organisations keep their part of the key and conspire, they can open ' +
-    'them; a future quantum computer could too. Then the only protection is that the list of names is destroyed.',
+    'them; a future quantum computer could too. Then the only protection is that the list of names is destroyed, ' +
+    'and that no server has noted from which internet address a vote came.',
   'limit.few': 'Secrecy if few people vote, or all choose the same.',
   'limitWhy.few': 'The result then shows what a voter chose. The time at which each code was used is public.',
 
   'page.name': 'Vote',
   'page.otherLanguage': 'Nederlands',
-  'page.keepsNothing': 'This page keeps nothing on this device. Your code is never sent.',
+  'page.keepsNothing':
+    'This page keeps nothing on this device, and never sends your code. ' +
+    'The browser’s history may keep the link of a scanned letter.',
   'idle.warning': 'Are you still there? In one minute this page erases your code and your choices.',
   'idle.stay': 'I am still here',
 

@@ -10,7 +10,7 @@
 
 /**
  * @param {string} publicUrl of the town's gateway, such as `https://pas.example.org`
- * @param {{code: string, poll: string, chainId: string, recoveries?: string[]}} letter
+ * @param {{code: string, poll: string, chainId: string, recoveries?: readonly string[]}} letter
  */
 export function letterAddress(publicUrl, { code, poll, chainId, recoveries = [] }) {
   const parameters = new URLSearchParams({ poll, chain: chainId, code });

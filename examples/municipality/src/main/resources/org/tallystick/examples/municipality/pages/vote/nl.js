@@ -23,7 +23,7 @@ export default {
   'promised.secret': 'Een stem is geheim.',
   'promisedWhy.secret':
     'Het apparaat van de stemmer zet de stem op slot. Meerdere organisaties delen de sleutel, en samen openen zij ' +
-    'alleen de totalen. De gemeente kan in haar eentje geen stem lezen.',
+    'alleen de totalen. Geen enkele organisatie kan in haar eentje een stem openen.',
   'promised.counted': 'Een stemmer kan nagaan dat de stem meetelt.',
   'promisedWhy.counted': 'De code uit de brief laat dat zien, ook na de peiling. De keuze is daarbij niet te zien.',
   'promised.right': 'Iedereen kan de uitslag controleren.',
@@ -35,8 +35,8 @@ export default {
     'de keuze verkopen. De eerste stem is definitief.',
   'limit.device': 'Een veilig apparaat en een veilige pagina.',
   'limitWhy.device':
-    'Een telefoon of computer met foute software kan een stem lezen of veranderen. De organisatie die de pagina ' +
-    'aanbiedt kan dat ook.',
+    'Een telefoon of computer met foute software kan een stem lezen of veranderen voordat die op slot gaat. De ' +
+    'organisatie die de pagina aanbiedt, meestal de gemeente, kan dat ook.',
   'limit.registrar': 'Eerlijke omgang met de brieven.',
   'limitWhy.registrar':
     'De gemeente en de drukker kennen de codes. Zij zouden kunnen stemmen voor een ander, die dan “al gebruikt” ' +
@@ -46,13 +46,15 @@ export default {
   'limitWhy.forEver':
     'De stemmen blijven openbaar, op slot. Als genoeg organisaties hun deel van de sleutel bewaren en samenspannen, ' +
     'kunnen zij ze openen. Een toekomstige kwantumcomputer kan dat ook. Dan helpt alleen nog dat de lijst met namen ' +
-    'is vernietigd.',
+    'is vernietigd, en dat geen server heeft genoteerd van welk internetadres een stem kwam.',
   'limit.few': 'Geheim als weinig mensen stemmen, of als iedereen hetzelfde kiest.',
   'limitWhy.few': 'De uitslag laat dan zien wat een stemmer koos. Wanneer elke code is gebruikt, is openbaar.',
 
   'page.name': 'Stemmen',
   'page.otherLanguage': 'English',
-  'page.keepsNothing': 'Deze pagina bewaart niets op dit apparaat. Uw code wordt nooit verstuurd.',
+  'page.keepsNothing':
+    'Deze pagina bewaart niets op dit apparaat, en verstuurt uw code nooit. ' +
+    'De geschiedenis van de browser kan de link van een gescande brief wel bewaren.',
   'idle.warning': 'Bent u er nog? Over een minuut wist deze pagina uw code en uw keuze.',
   'idle.stay': 'Ik ben er nog',
 

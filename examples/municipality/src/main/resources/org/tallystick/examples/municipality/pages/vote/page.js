@@ -38,8 +38,8 @@ function askForCode(notice, typed) {
   visit.abort();
   hasVoter = false;
   showIdleWarning(false);
-  const withBookmark = (/** @type {Letter} */ { code, poll, chainId = bookmark.chainId }) =>
-    enter({ code, poll, chainId, recoveries: bookmark.recoveries });
+  const withBookmark = (/** @type {Letter} */ { code, poll, chainId = bookmark.chainId, recoveries = [] }) =>
+    enter({ code, poll, chainId, recoveries: recoveries.concat(bookmark.recoveries ?? []) });
   show(codeScreen(withBookmark, notice, typed));
 }
 
@@ -80,7 +80,7 @@ function enter({ code: typed = '', poll: pollId, chainId, recoveries }) {
   visit = new AbortController();
   hasVoter = true;
   const findScreen = async () => {
-    const relays = await Relays.around(OWN_RELAY, { chainId, acceptRecoveries: recoveries });
+    const relays = await (await Relays.around(OWN_RELAY)).forLetter({ chainId, recoveries });
     const standing = await lookUp(relays, code, pollId);
     return standing.state === 'open' ? openBallot(relays, standing.poll, code) : standingScreen(standing, finish);
   };

@@ -19,16 +19,6 @@ function unknownCode() {
 }
 
 /**
- * The last block can be old if the ledger is quiet, so the relays' clocks count too.
- * @param {Relays} relays
- * @param {ProvenPoll} poll
- */
-async function hasBegun(relays, { terms, proof }) {
-  const opens = Date.parse(terms.opens);
-  return Date.parse(proof.time) >= opens || (await relays.time()) >= opens;
-}
-
-/**
  * @param {Relays} relays
  * @param {string} code as `parseVoterCode` gives it
  * @param {string} [pollId] a typed code comes without
@@ -53,7 +43,7 @@ export async function lookUp(relays, code, pollId) {
   if (phase !== 'OPEN') {
     return { poll, state: 'tooLate' };
   }
-  return { poll, state: (await hasBegun(relays, poll)) ? 'open' : 'notYetOpen' };
+  return { poll, state: (await relays.takesBallots(poll)) ? 'open' : 'notYetOpen' };
 }
 
 /**
