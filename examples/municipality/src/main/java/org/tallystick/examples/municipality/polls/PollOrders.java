@@ -142,10 +142,12 @@ final class PollOrders {
         return notes;
     }
 
-    private static List<Note> notesOnRoll(Terms terms, Content order) {
+    /** Two uploads at one moment leave two drafts, and the order must adopt the one in which the approver looks voters up. */
+    private List<Note> notesOnRoll(Terms terms, Content order) {
+        Optional<Hash> shown = store.roll(terms.poll()).map(Version::commitment);
         Optional<Version<VoterRoll>> fitting = order.adoptions(VoterRoll.class).stream()
                 .map(Orders.Adoption::after)
-                .filter(roll -> roll.id().equals(PollStore.rollId(terms.poll())))
+                .filter(roll -> shown.equals(Optional.of(roll.commitment())))
                 .filter(roll -> roll.value().voters() == terms.credentials().size())
                 .findFirst();
         if (fitting.isEmpty()) {

@@ -6,6 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +93,22 @@ class PollOrdersTest {
         Hash roll = new PollStore(desk.kit, desk.seeds).roll(poll).orElseThrow().commitment();
         desk.ledger.decide(List.of(new KeepUntil(roll, BenchPolls.START.plus(Duration.ofDays(4)))));
         desk.ledger.bench().advance(Duration.ofDays(5));
+        assertThat(warnings(order)).containsExactly("polls.noRoll");
+    }
+
+    @Test
+    void theApproverIsWarnedIfTheSearchShowsAnotherRollThanTheOrderAdopts() {
+        String poll = desk.draftFor(20);
+        Draft order = desk.officer(new ProposePoll(poll));
+
+        // The end of an upload that began before the first was filed, and so found nothing to discard.
+        List<ListedVoter> decoy = List.of(new ListedVoter(1, "A. Real", "Kade 1"));
+        desk.service
+                .clerk()
+                .draft(Edit.create(PollStore.rollId(poll), VoterRoll.of(poll, Set.of(), decoy))
+                        .withFile(new RollFile(Hash.ZERO, decoy).toBytes()));
+
+        assertThat(desk.officer(new FindVoters(poll, "Real"))).isEqualTo(decoy);
         assertThat(warnings(order)).containsExactly("polls.noRoll");
     }
 
