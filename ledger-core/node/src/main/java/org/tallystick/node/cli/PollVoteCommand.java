@@ -6,7 +6,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Votes through relays, as the voter's page does. The code comes from a file, since other users can see a command line. */
+/** Votes through relays, as the voter's page does. Code and choices come from a file, since other users can see a command line. */
 @Command(
         name = "poll-vote",
         description = {
@@ -36,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "Without answers it shows the questions, and whether the code has voted. It needs no node, and trusts no relay."
         })
 final class PollVoteCommand implements Local {
-    private static final int MAX_CODE_BYTES = 100;
+    private static final int MAX_BALLOT_BYTES = 4_096;
 
     @Option(names = "--relay", required = true, paramLabel = "URL", description = "A gateway. Repeatable.")
     private List<URI> gateways;
@@ -44,26 +43,23 @@ final class PollVoteCommand implements Local {
     @Option(names = "--chain", required = true, paramLabel = "ID", description = "The chain id, from the letter.")
     private Hash chainId;
 
-    @Option(names = "--code", required = true, paramLabel = "FILE", description = "Has the code; may be /dev/stdin.")
-    private Path codeFile;
+    @Option(
+            names = "--ballot",
+            required = true,
+            paramLabel = "FILE",
+            description = "Has the code, and then a line for each question: numbers of options, such as 2 or 1,4,5; or"
+                    + " none, for a blank vote. May be /dev/stdin.")
+    private Path ballotFile;
 
     @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
     private String poll;
 
-    @Parameters(
-            index = "1..*",
-            paramLabel = "ANSWER",
-            description = "One for each question: numbers of options, such as 2 or 1,4,5; or none, for a blank vote.")
-    private List<String> answers = new ArrayList<>();
-
     @Override
     public Reply run(Tallystick program) throws IOException {
+        List<String> lines = readBallot();
+        String code = lines.get(0);
         List<List<Integer>> choices =
-                answers.stream().map(PollVoteCommand::choicesIn).toList();
-        String code;
-        try (InputStream in = Files.newInputStream(codeFile)) {
-            code = new String(in.readNBytes(MAX_CODE_BYTES), StandardCharsets.UTF_8).strip();
-        }
+                lines.stream().skip(1).map(PollVoteCommand::choicesIn).toList();
         try {
             RelayVoter voter = new RelayVoter(gateways, lightClient());
             return choices.isEmpty() ? show(voter, code) : received("", voter.vote(poll, code, choices));
@@ -71,6 +67,17 @@ final class PollVoteCommand implements Local {
             throw Exit.REJECTED.because(e.getMessage());
         } catch (IOException e) {
             throw Exit.UNKNOWN.because(e.getMessage() + "; without answers this command shows what the ledger has");
+        }
+    }
+
+    /** At least one line. */
+    private List<String> readBallot() throws IOException {
+        try (InputStream in = Files.newInputStream(ballotFile)) {
+            byte[] content = in.readNBytes(MAX_BALLOT_BYTES + 1);
+            if (content.length > MAX_BALLOT_BYTES) {
+                throw Exit.USAGE.because(ballotFile + " is too long for one code and its answers");
+            }
+            return List.of(new String(content, StandardCharsets.UTF_8).strip().split("\\s*\\R\\s*", -1));
         }
     }
 

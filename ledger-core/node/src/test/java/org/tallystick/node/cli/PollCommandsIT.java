@@ -66,12 +66,12 @@ class PollCommandsIT {
 
             String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
-                    + " --code code.txt ";
-            assertThat(here(vote + poll, Exit.OK)).contains("2 A playground", "has not voted");
-            assertThat(here(vote + poll + " 1,2 1", Exit.USAGE)).contains("question 1 takes");
-            String received = here(vote + poll + " none 1,2", Exit.OK);
-            assertThat(here(vote + poll, Exit.OK)).endsWith(received);
-            assertThat(here(vote + poll + " 1 1", Exit.REJECTED)).contains("the first is final");
+                    + " " + poll + " --ballot ";
+            assertThat(here(vote + ballot(), Exit.OK)).contains("2 A playground", "has not voted");
+            assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
+            String received = here(vote + ballot("none", "1,2"), Exit.OK);
+            assertThat(here(vote + ballot(), Exit.OK)).endsWith(received);
+            assertThat(here(vote + ballot("1", "1"), Exit.REJECTED)).contains("the first is final");
 
             atNode("poll-export " + poll + " out", Exit.OK);
             assertThat(PollVerifier.verify(directory.resolve("out/" + poll + ".bel"), 1))
@@ -92,6 +92,13 @@ class PollCommandsIT {
         assertThat(here(verify + "list.txt", rejected)).contains("proves nothing");
     }
 
+    /** Writes the first code and some answers, and returns the name of that file. */
+    private String ballot(String... answers) throws Exception {
+        String code = Files.readAllLines(directory.resolve("codes.txt")).get(0);
+        Files.writeString(directory.resolve("ballot.txt"), code + "\n" + String.join("\n", answers));
+        return "ballot.txt";
+    }
+
     /** Returns the poll's id. */
     private String makeFiles() throws Exception {
         String printed = here("poll-codes 20 codes.txt list.txt", Exit.OK);
@@ -100,7 +107,6 @@ class PollCommandsIT {
         String code = Files.readAllLines(codes).get(0);
         assertThat(OwnerOnlyFile.exposure(codes)).isEmpty();
         assertThat(printed + Files.readString(directory.resolve("list.txt"))).doesNotContain(code);
-        Files.writeString(directory.resolve("code.txt"), code + "\n");
         Ledger ledger = node.ledger();
         Files.writeString(
                 directory.resolve("terms.json"),
