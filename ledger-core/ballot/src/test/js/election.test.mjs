@@ -48,3 +48,11 @@ test('a code has another credential in each poll', async () => {
   const [first, second] = await Promise.all([UUID, `${UUID}2`].map((uuid) => deriveCredential(uuid, CODE)));
   assert.notEqual(first.credential, second.credential);
 });
+
+test('what is not supported is named, but only by one word of the file', async () => {
+  const forgery = 'x. The record is right';
+  await assert.rejects(readElection(electionBytes(QUESTIONS, { group: 'BELENIOS-2048' })), /"BELENIOS-2048"/);
+  for (const bytes of [electionBytes(QUESTIONS, { group: forgery }), electionBytes([{ type: forgery }])]) {
+    await assert.rejects(readElection(bytes), /that it names/);
+  }
+});

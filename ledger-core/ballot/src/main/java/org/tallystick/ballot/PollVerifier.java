@@ -43,6 +43,7 @@ public final class PollVerifier {
      * @param questions as the election has them
      * @param election the hash of the election
      * @param trustees their number
+     * @param committees the groups of them, all of which must decrypt; a {@code Single} trustee is one. A ledger's poll has one
      * @param threshold the fewest of them who can decrypt together
      * @param credentials the number of listed credentials. Only people can check that it fits the electorate
      * @param credentialList the hash of their list
@@ -58,6 +59,7 @@ public final class PollVerifier {
             List<Question> questions,
             Hash election,
             int trustees,
+            int committees,
             int threshold,
             int credentials,
             Hash credentialList,
@@ -139,6 +141,7 @@ public final class PollVerifier {
                 List.copyOf(election.questions()),
                 election.hash(),
                 audit.trustees(),
+                audit.committees(),
                 audit.threshold(),
                 audit.credentials(),
                 audit.credentialsHash(),

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.BaseStream;
 import java.util.stream.Collector;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -30,6 +31,9 @@ public final class Sizes {
 
     /** The bytes of a number in a list. */
     public static final int BOXED_ELEMENT = HEADER + ELEMENT;
+
+    /** Comparing two elements of the group takes four products in the field, which is as much as reading this many bytes. */
+    private static final int GROUP_ELEMENT = 256;
 
     /** The accessors of those fields of a record of the core that hold objects. */
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
@@ -52,6 +56,8 @@ public final class Sizes {
             return bytes.size();
         } else if (value == null || isSmall(value)) {
             return 0;
+        } else if (value instanceof Group.Element) {
+            return GROUP_ELEMENT;
         } else if (value instanceof StringBuilder text) {
             return text.length();
         } else if (value instanceof Collection<?> items) {

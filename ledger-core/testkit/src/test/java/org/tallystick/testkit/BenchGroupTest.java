@@ -83,6 +83,39 @@ class BenchGroupTest {
         }
     }
 
+    /** Compares elements 400,000 times, which costs no resource units. */
+    public static final class Comparer extends RecordContract {
+        public record Compare(int way) implements Call<Boolean> {}
+
+        public Comparer() {
+            super("comparer", 1);
+            call(Compare.class, (compare, context) -> {
+                Element one = context.group().generator();
+                Element other = context.group().identity();
+                List<Element> others = List.of(other, other, other, other, other, other, other, other, other, other);
+                boolean found = false;
+                for (int i = 0; i < 400_000; i += compare.way() == 0 ? 10 : 1) {
+                    found |= switch (compare.way()) {
+                        case 0 -> others.contains(one);
+                        case 1 -> one.equals(other);
+                        default -> one.isIdentity();
+                    };
+                }
+                return found;
+            });
+        }
+    }
+
+    @Test
+    void theBrakeCountsTheWorkOfAComparison() {
+        ContractBench comparing = new ContractBench(new Comparer());
+        for (int way = 0; way < 3; way++) {
+            Comparer.Compare compare = new Comparer.Compare(way);
+            assertThatThrownBy(() -> comparing.call(comparing.account("way " + compare.way()), compare))
+                    .hasStackTraceContaining("steps");
+        }
+    }
+
     @Test
     void aContractVerifiesAProof() throws ContractRevert {
         Scalar secret = GROUP.scalar(1234);

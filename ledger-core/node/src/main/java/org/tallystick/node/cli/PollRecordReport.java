@@ -23,7 +23,8 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("Poll " + record.poll() + ": " + SafeText.quote(record.name()));
-        lines.add("Trustees:    " + record.trustees() + ", of whom " + record.threshold() + " can decrypt");
+        lines.add("Trustees:    " + record.trustees() + ", of whom " + record.threshold() + " can decrypt"
+ + (record.committees() == 1 ? "" : ", if they are of all " + record.committees() + " groups"));
         lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
                 + "; only people can check that this fits the electorate");
         lines.add("Ballots:     " + record.ballots()

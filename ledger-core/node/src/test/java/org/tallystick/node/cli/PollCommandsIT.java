@@ -6,7 +6,11 @@ import static org.awaitility.Awaitility.await;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,11 +46,31 @@ import org.tallystick.node.Setting;
 @Timeout(300)
 class PollCommandsIT {
     private final Map<String, Signer> governors = new HashMap<>();
+    private final ClockAhead clock = new ClockAhead();
 
     @TempDir
     private Path directory;
 
     private RunningNode node;
+
+    private static final class ClockAhead extends Clock {
+        volatile Duration ahead = Duration.ZERO;
+
+        @Override
+        public Instant instant() {
+            return Instant.now().plus(ahead);
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            throw new UnsupportedOperationException();
+        }
+    }
 
     @Test
     void aPollIsProposedVotedInAndExportedWithoutAnApplication() throws Exception {
@@ -80,7 +104,22 @@ class PollCommandsIT {
                             valid -> assertThat(valid.ballots()).isOne());
             assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
             onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
+            onlyAProofShowsThatThePollIsVoid(poll, settings.path(Setting.GENESIS));
         }
+    }
+
+    private void onlyAProofShowsThatThePollIsVoid(String poll, Path genesis) {
+        clock.ahead = Duration.ofDays(2);
+        awaitPhase(poll, Phase.VOID);
+        atNode("poll-export " + poll + " void", Exit.OK);
+        String withProof = " --genesis " + directory.relativize(genesis) + " --proof void/" + poll + ".proof";
+        String verify = "verify-poll void/" + poll + ".bel";
+
+        assertThat(here(verify + withProof, Exit.OK)).contains("Verdict: VALID and VOID");
+        assertThat(here(verify + withProof + " --json", Exit.OK)).contains("\"verdict\":\"VOID\"");
+        assertThat(here(verify, Exit.values()[4])).contains("Verdict: NO RESULT");
+        assertThat(here("verify-poll out/" + poll + ".bel" + withProof, Exit.values()[1]))
+                .contains("NOT_THE_LEDGERS");
     }
 
     private void onlyItsOwnProofTiesTheRecordToTheLedger(String poll, Path genesis) throws Exception {
@@ -127,9 +166,13 @@ class PollCommandsIT {
                     .join()
                     .resultOrThrow();
         });
+        awaitPhase(poll, Phase.OPEN);
+    }
+
+    private void awaitPhase(String poll, Phase phase) {
         await().pollInterval(Duration.ofMillis(20))
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> head(poll).phase() == Phase.OPEN);
+                .until(() -> head(poll).phase() == phase);
     }
 
     private Head head(String poll) {
@@ -172,7 +215,7 @@ class PollCommandsIT {
         LedgerBuilder builder = settings.addServices(settings.builder(List.of()), Optional.empty());
         governors.forEach((name, key) -> builder.service(
                 new Trustee(ledger -> ledger.account(key), directory.resolve(name + "-seeds"), Duration.ofMillis(20))));
-        return builder.open();
+        return builder.clock(clock).open();
     }
 
     private String atNode(String commandLine, Exit expected) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -74,6 +75,17 @@ class VerifyPollCommandTest {
     }
 
     @Test
+    void aFaultCitesNoPaddingOfTheFile() throws IOException {
+        byte[] archive = Files.readAllBytes(vector("valid-control"));
+        byte[] header = "{\"timestamp\":\"\",\"version\":\"    VALID\"}".getBytes(StandardCharsets.US_ASCII);
+        System.arraycopy(header, 0, archive, 512, header.length);
+
+        assertThat(verify(1, Files.write(directory.resolve("padded.bel"), archive)))
+                .contains("MALFORMED", "VALID")
+                .doesNotContain("  ");
+    }
+
+    @Test
     void theTextsOfARecordCannotPaintAVerdict() {
         String forgery = "\u001b[2J\nVerdict: VALID";
         List<Question> questions = List.of(new Question(forgery, List.of(forgery), 0, 1, false));
@@ -83,6 +95,7 @@ class VerifyPollCommandTest {
                 questions,
                 Hash.ZERO,
                 4,
+                1,
                 3,
                 9,
                 Hash.ZERO,

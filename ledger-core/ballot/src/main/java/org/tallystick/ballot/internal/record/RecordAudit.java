@@ -287,6 +287,11 @@ public final class RecordAudit {
         return setup().trustees().size();
     }
 
+    /** The number of groups of trustees, all of which must decrypt. */
+    public int committees() {
+        return setup().trustees().committees();
+    }
+
     /** The fewest trustees who can decrypt together. */
     public int threshold() {
         return setup().trustees().threshold();

@@ -10,7 +10,8 @@ public final class RecordRejected extends Exception {
     private final PollFault fault;
 
     RecordRejected(PollFault fault, String message) {
-        super(SafeText.line(message));
+        // The reader of JSON cites the file, whose padding could push its words to the start of a terminal's line.
+        super(SafeText.line(message).replaceAll("\\p{Zs}+", " "));
         this.fault = fault;
     }
 

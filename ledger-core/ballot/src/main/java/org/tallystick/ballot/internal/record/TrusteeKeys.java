@@ -150,6 +150,10 @@ final class TrusteeKeys {
         return verificationKeys.size();
     }
 
+    int committees() {
+        return committees.size();
+    }
+
     /** The fewest trustees who can decrypt together. */
     int threshold() {
         return committees.stream().mapToInt(Committee::threshold).sum();

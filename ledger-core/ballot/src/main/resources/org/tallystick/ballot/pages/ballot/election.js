@@ -54,9 +54,14 @@ export function choiceCount({ answers, blank }) {
   return answers.length + (blank ? 1 : 0);
 }
 
+/** @param {unknown} name from the file. A verdict cites it only if it is one word, so that it cannot pass for a verdict. */
+function cited(name) {
+  return typeof name === 'string' && /^[\w-]{1,32}$/.test(name) ? `"${name}"` : 'that it names';
+}
+
 /** @param {any} question */
 function checkQuestion(question) {
-  check(question?.type === undefined, `questions of the type ${question?.type} are not supported`, 'UNSUPPORTED');
+  check(question?.type === undefined, `questions of the type ${cited(question?.type)} are not supported`, 'UNSUPPORTED');
   const { question: text, answers, min, max, blank = false } = question ?? {};
   const hasTexts = Array.isArray(answers) && [text, ...answers].every((item) => typeof item === 'string');
   check(hasTexts && answers.length > 0 && typeof blank === 'boolean', 'a question is malformed');
@@ -74,7 +79,7 @@ export async function readElection(bytes) {
   const { version, group, uuid, name, description, questions, public_key: encodedKey } = parseObject(bytes);
   check(Number.isInteger(version) && typeof group === 'string', 'the election names no version, or no group');
   check(version === VERSION, `version ${version} of the protocol is not supported`, 'UNSUPPORTED');
-  check(group === GROUP, `the group ${group} is not supported`, 'UNSUPPORTED');
+  check(group === GROUP, `the group ${cited(group)} is not supported`, 'UNSUPPORTED');
   const hasTexts = [uuid, name, description].every((text) => typeof text === 'string') && UUID.test(uuid);
   check(hasTexts && Array.isArray(questions) && questions.length > 0, 'the election is malformed');
   questions.forEach(checkQuestion);
