@@ -23,7 +23,9 @@ final class LedgerComparison {
             return Optional.of("the record does not end with the ledger's last event: it is older, newer, or another");
         } else if (!isElectionOf(record, ledger)) {
             return Optional.of("the record's election is not the one of the ledger's terms");
-        } else if (record.committees() != 1 || record.trustees() != terms.trustees().size() || record.threshold() != terms.threshold()) {
+        } else if (record.committees() != 1
+                || record.trustees() != terms.trustees().size()
+                || record.threshold() != terms.threshold()) {
             return Optional.of("the record has other groups of trustees, or another threshold, than the terms");
         } else if (!record.credentialList().equals(terms.credentials().hash())
                 || record.credentials() != terms.credentials().size()) {

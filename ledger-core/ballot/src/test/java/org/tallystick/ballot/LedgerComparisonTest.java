@@ -109,8 +109,20 @@ class LedgerComparisonTest {
     @Test
     void aMandatoryTrusteeBesideTwoOfThreeIsNotThreeOfFour() {
         PollVerifier.Valid split = new PollVerifier.Valid(
-                record.poll(), record.name(), record.questions(), record.election(), record.trustees(), 2, record.threshold(),
-                record.credentials(), record.credentialList(), false, record.ballots(), 0, record.lastEvent(), record.result());
+                record.poll(),
+                record.name(),
+                record.questions(),
+                record.election(),
+                record.trustees(),
+                2,
+                record.threshold(),
+                record.credentials(),
+                record.credentialList(),
+                false,
+                record.ballots(),
+                0,
+                record.lastEvent(),
+                record.result());
 
         assertThat(split.differenceFrom(rows).orElseThrow()).contains("groups of trustees");
     }

@@ -24,7 +24,7 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
         List<String> lines = new ArrayList<>();
         lines.add("Poll " + record.poll() + ": " + SafeText.quote(record.name()));
         lines.add("Trustees:    " + record.trustees() + ", of whom " + record.threshold() + " can decrypt"
- + (record.committees() == 1 ? "" : ", if they are of all " + record.committees() + " groups"));
+                + (record.committees() == 1 ? "" : ", if they are of all " + record.committees() + " groups"));
         lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
                 + "; only people can check that this fits the electorate");
         lines.add("Ballots:     " + record.ballots()

@@ -61,7 +61,11 @@ function cited(name) {
 
 /** @param {any} question */
 function checkQuestion(question) {
-  check(question?.type === undefined, `questions of the type ${cited(question?.type)} are not supported`, 'UNSUPPORTED');
+  check(
+    question?.type === undefined,
+    `questions of the type ${cited(question?.type)} are not supported`,
+    'UNSUPPORTED',
+  );
   const { question: text, answers, min, max, blank = false } = question ?? {};
   const hasTexts = Array.isArray(answers) && [text, ...answers].every((item) => typeof item === 'string');
   check(hasTexts && answers.length > 0 && typeof blank === 'boolean', 'a question is malformed');
