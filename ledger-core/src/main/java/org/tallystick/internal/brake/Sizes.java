@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.BaseStream;
 import java.util.stream.Collector;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -34,6 +33,9 @@ public final class Sizes {
 
     /** Comparing two elements of the group takes four products in the field, which is as much as reading this many bytes. */
     private static final int GROUP_ELEMENT = 256;
+
+    /** By name, as in the allow list: the brake lies below the contracts' API. */
+    private static final String GROUP_ELEMENT_CLASS = "org.tallystick.contract.group.Group$Element";
 
     /** The accessors of those fields of a record of the core that hold objects. */
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
@@ -56,7 +58,7 @@ public final class Sizes {
             return bytes.size();
         } else if (value == null || isSmall(value)) {
             return 0;
-        } else if (value instanceof Group.Element) {
+        } else if (value.getClass().getName().equals(GROUP_ELEMENT_CLASS)) {
             return GROUP_ELEMENT;
         } else if (value instanceof StringBuilder text) {
             return text.length();

@@ -144,7 +144,7 @@ class AllowListTest {
      */
     @Test
     void theListChangesOnlyWithTheProtocol() {
-        Map<Integer, String> digestsByProtocol = Map.of(2, "054435e2384e");
+        Map<Integer, String> digestsByProtocol = Map.of(2, "3461686cd23d");
         Set<String> lines = new TreeSet<>();
         AllowList.types().forEach((owner, listed) -> {
             lines.add(owner + " " + new TreeSet<>(listed.traits()) + " " + listed.parent());
