@@ -26,8 +26,8 @@ if [ "$subcommand" = run ]; then
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
-    # It computes for seconds or minutes, which repays the optimising compiler.
-    tuning="-XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+    # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the processor time.
+    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 else
     tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 fi
