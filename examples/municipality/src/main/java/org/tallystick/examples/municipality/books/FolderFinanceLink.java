@@ -4,7 +4,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.books.LinkFault.Kind;
 import org.tallystick.model.Bytes;
 import tools.jackson.databind.JsonNode;
@@ -99,20 +99,20 @@ final class FolderFinanceLink implements FinanceLink {
             for (Map.Entry<String, Bytes> file : parcel.files().entrySet()) {
                 write(hidden.resolve(file.getKey()), file.getValue().toArray());
             }
-            sync(hidden);
-            sync(hidden.getParent());
+            TownDisk.syncNames(hidden);
+            TownDisk.syncNames(hidden.getParent());
             observer.accept(Moment.WRITTEN);
             write(mark, new byte[0]);
             observer.accept(Moment.MARKED);
         }
         if (exists(hidden)) {
-            sync(mark.getParent());
+            TownDisk.syncNames(mark.getParent());
             Files.move(hidden, outgoing.resolve(parcel.key()), ATOMIC_MOVE);
             observer.accept(Moment.PUBLISHED);
         }
         // This also fails if the folder was unmounted meanwhile, which would look like a parcel that is gone.
-        sync(hidden.getParent());
-        sync(outgoing);
+        TownDisk.syncNames(hidden.getParent());
+        TownDisk.syncNames(outgoing);
     }
 
     @Override
@@ -164,7 +164,7 @@ final class FolderFinanceLink implements FinanceLink {
                 write(hidden, LinkJson.write(answer));
                 Files.move(hidden, made(answered).resolve(answer.id() + JSON), ATOMIC_MOVE);
             }
-            sync(made(answered));
+            TownDisk.syncNames(made(answered));
             for (Answer answer : answers) {
                 Files.deleteIfExists(incoming.resolve(answer.id() + JSON));
             }
@@ -193,7 +193,7 @@ final class FolderFinanceLink implements FinanceLink {
     private static Path made(Path directory) throws IOException {
         if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
-            sync(directory.getParent());
+            TownDisk.syncNames(directory.getParent());
         }
         return directory;
     }
@@ -206,14 +206,6 @@ final class FolderFinanceLink implements FinanceLink {
                 channel.write(rest);
             }
             channel.force(true);
-        }
-    }
-
-    private static void sync(Path directory) throws IOException {
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows opens no directory
-            try (FileChannel channel = FileChannel.open(directory, READ)) {
-                channel.force(true);
-            }
         }
     }
 }

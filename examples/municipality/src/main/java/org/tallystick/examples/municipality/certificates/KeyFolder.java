@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
 import org.tallystick.certificates.P256Key;
+import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -32,9 +31,7 @@ final class KeyFolder {
         Bytes seed = Secrets.random().toBytes();
         P256Key key = P256Key.fromSeed(seed);
         try {
-            Path draft = Files.createTempFile(Files.createDirectories(folder), "key", ".draft"); // for its owner only
-            Files.write(draft, seed.toArray(), StandardOpenOption.SYNC);
-            Files.move(draft, fileOf(key.publicKey()), StandardCopyOption.ATOMIC_MOVE);
+            TownDisk.writeSecret(fileOf(key.publicKey()), seed);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep a key in " + folder, e);
         }

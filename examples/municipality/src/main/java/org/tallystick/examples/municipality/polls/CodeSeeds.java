@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
+import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.model.Hash;
 
 /**
@@ -29,9 +29,7 @@ final class CodeSeeds {
     synchronized void make(String poll) {
         if (find(poll).isEmpty()) {
             try {
-                Path draft = Files.createTempFile(Files.createDirectories(folder), "codes", ".draft"); // owner only
-                Files.write(draft, Secrets.random().toArray(), StandardOpenOption.SYNC);
-                Files.move(draft, fileOf(poll), StandardCopyOption.ATOMIC_MOVE);
+                TownDisk.writeSecret(fileOf(poll), Secrets.random().toBytes());
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot keep a seed in " + folder, e);
             }
