@@ -31,7 +31,7 @@ class TimedRunTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(OS.WINDOWS) // it has no sh
     void tellsStatusAndOutputOfARealProgram(@TempDir Path directory) throws Exception {
         TimedRun run = TimedRun.of(directory, List.of("sh", "-c", "echo 'a fault' >&2; exit 7"));
 

@@ -46,7 +46,7 @@ public final class Registrar {
     }
 
     /**
-     * Random codes of 128 bits, as {@code XXXXX-XXXXXX-XXXXX-XXXXXX}.
+     * Random codes of 128 bits, in groups of 5, 6, 5 and 6 characters with dashes between them.
      *
      * @param count from 1 to {@link Poll#MAX_CREDENTIALS}
      */

@@ -16,8 +16,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
 /**
- * The archive of a poll, written while it is read. It holds one event or one batch of credentials at a time, so many slow readers
- * of a large poll take little memory. For one thread at a time.
+ * The archive of a poll, written while it is read. It holds one event or one batch of credentials at a time, so a slow reader
+ * of a large poll takes little memory. For one thread at a time.
  */
 public final class RecordStream extends InputStream {
     /** A credential in the list's JSON: its digits, two quotes, and the comma or bracket before it. */

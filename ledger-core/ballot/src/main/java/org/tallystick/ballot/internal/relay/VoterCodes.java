@@ -7,7 +7,7 @@ import org.tallystick.ballot.internal.secret.SecretScalar;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A voter's code: 22 characters of Base58 in the form {@code XXXXX-XXXXXX-XXXXX-XXXXXX}. No message here repeats one. */
+/** A voter's code: 22 characters of Base58, in groups of 5, 6, 5 and 6 with dashes. No message here repeats one. */
 public final class VoterCodes {
     private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final int LENGTH = 22;

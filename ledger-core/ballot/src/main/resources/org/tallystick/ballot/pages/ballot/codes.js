@@ -12,7 +12,7 @@ const LOOK_ALIKES = { I: '1', l: '1', O: 'o', 0: 'o' };
 /**
  * Reads a code as people type it: with any spaces and dashes, and with look-alikes. Capitals matter.
  * @param {string} typed
- * @returns {string | undefined} in the form XXXXX-XXXXXX-XXXXX-XXXXXX; undefined if it cannot be a code
+ * @returns {string | undefined} in groups of 5, 6, 5 and 6 with dashes; undefined if it cannot be a code
  */
 export function parseVoterCode(typed) {
   const characters = typed.replace(SEPARATORS, '').replace(/[IlO0]/g, (found) => Reflect.get(LOOK_ALIKES, found));
