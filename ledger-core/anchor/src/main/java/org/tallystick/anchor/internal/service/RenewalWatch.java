@@ -26,6 +26,7 @@ final class RenewalWatch {
     private long renewed;
     private long nextEntry;
     private ClockPause pause = ClockPause.NONE;
+    private Optional<Instant> ownDeadline = Optional.empty();
     private volatile Optional<Instant> deadline = Optional.empty();
 
     RenewalWatch(AnchorLedger ledger, String kind, Duration margin) {
@@ -50,18 +51,33 @@ final class RenewalWatch {
             renewed = renewedNow;
             nextEntry = renewedNow;
             deadline = Optional.empty();
+            ownDeadline = Optional.empty();
         }
         long end = Math.min(count, nextEntry + MAX_ENTRIES_A_STEP);
         while (nextEntry < end) {
-            Anchors.Stamp stamp =
-                    ledger.query(new Anchors.EntryOf(nextEntry)).orElseThrow().stamp();
-            if (stamp.kind().equals(kind)) {
-                deadline = Stream.concat(deadline.stream(), stamp.expires().stream())
-                        .min(Instant::compareTo);
-            }
+            note(ledger.query(new Anchors.EntryOf(nextEntry)).orElseThrow());
             nextEntry++;
         }
         return nextEntry == count;
+    }
+
+    private void note(Anchors.Entry entry) {
+        if (!entry.stamp().kind().equals(kind)) {
+            return;
+        }
+        deadline = earlier(deadline, entry.stamp().expires());
+        if (entry.by().equals(ledger.account())) {
+            ownDeadline = earlier(ownDeadline, entry.stamp().expires());
+        }
+    }
+
+    private static Optional<Instant> earlier(Optional<Instant> first, Optional<Instant> second) {
+        return Stream.concat(first.stream(), second.stream()).min(Instant::compareTo);
+    }
+
+    /** The first end that a renewal at this time has missed. Only the account's own stamps count, as others may be false. */
+    Optional<Instant> missedAt(Instant renewal) {
+        return ownDeadline.filter(renewal::isAfter);
     }
 
     /** A renewal of the entries that have been read, if it is time for one. */

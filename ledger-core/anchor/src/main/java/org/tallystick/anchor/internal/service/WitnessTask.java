@@ -39,6 +39,7 @@ public final class WitnessTask extends ServiceTask {
     private volatile Optional<Instant> waitingSince = Optional.empty();
     private volatile Optional<Path> quarantined = Optional.empty();
     private volatile boolean wasRenewalFutile;
+    private volatile Optional<Instant> missedEnd = Optional.empty();
 
     public WitnessTask(AnchorLedger ledger, Witness witness, Path directory, Duration renewalMargin) {
         super(ledger::now);
@@ -150,6 +151,7 @@ public final class WitnessTask extends ServiceTask {
         boolean isOpen = count > standing.renewed();
         wasRenewalFutile = isOpen && !renewals.isExtendedBy(stamp.expires());
         if (isOpen && !wasRenewalFutile) {
+            missedEnd = missedEnd.or(() -> renewals.missedAt(stamp.time()));
             ledger.call(new Anchors.Renew(count, stamp));
             stamps.incrementAndGet();
         }
@@ -202,6 +204,10 @@ public final class WitnessTask extends ServiceTask {
                             + end + ". Before then they need a stamp under a certificate that lasts longer: ask the"
                             + " authority for its next one, or add another authority."));
         }
+        missedEnd.ifPresent(end -> all.add("The witness " + name + " has renewed too late the stamps whose certificate"
+                + " ended at " + end
+                + ". Unless another authority renewed them in time, they no longer prove their dates."
+                + " A restart ends this warning."));
         quarantined.ifPresent(
                 path -> all.add("The file " + path + " is damaged, or has a stamp for a history or witness"
                         + " that this node no longer has. Unless a recovery or a change of settings explains that, keep it as"

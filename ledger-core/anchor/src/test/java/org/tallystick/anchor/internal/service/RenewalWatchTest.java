@@ -119,6 +119,18 @@ class RenewalWatchTest {
     }
 
     @Test
+    void aRenewalAfterTheEndLeavesAWarning() throws Exception {
+        WitnessTask task = task();
+        settle(schedule, task);
+        ledger.bench.advanceTo(firstEnd.plus(DAY));
+        certificateEnd = Optional.of(firstEnd.plus(YEAR));
+        settle(task);
+
+        assertThat(renewals()).hasSize(1);
+        assertThat(task.warnings(ledger.now())).singleElement().asString().contains("too late", firstEnd.toString());
+    }
+
+    @Test
     void anotherAuthorityRenewsTheStampsOfOneThatIsGoneAndAChainDoesNot() throws Exception {
         settle(schedule, task());
         ledger.bench.advanceTo(firstEnd.minus(DAY));
@@ -156,6 +168,7 @@ class RenewalWatchTest {
         }
 
         assertThat(requests).isEqualTo(2);
+        assertThat(task.warnings(ledger.now())).noneMatch(warning -> warning.contains("too late"));
     }
 
     private void lie(Instant expires) throws Exception {
