@@ -56,8 +56,8 @@ record ErasureOrders(
     /** The most entries that one {@link Expire} looks at. */
     private static final int MAX_EXPIRED = AttachmentRecords.MAX_BATCH / 2;
 
-    /** The key of a pending order. Its fields sort the orders of each organisation by the end of their period. */
-    record PendingOrder(@MaxBytes(64) String organisation, Instant dueAt, long number) {}
+    /** The key of a pending order. Its fields make a queue for each organisation and cause, by the end of the period. */
+    record PendingOrder(@MaxBytes(64) String organisation, ErasureCause cause, Instant dueAt, long number) {}
 
     /** An order's place among those in force, and the hash of all up to it. */
     private record Turn(long number, Hash hash) {
@@ -143,7 +143,7 @@ record ErasureOrders(
             entries.put(context, entry.withPendingOrders(waiting));
         }
         write(context, given, OrderStatus.PENDING, Turn.NONE, named);
-        pending.put(context, new PendingOrder(organisationOf(named), given.dueAt(), given.number()), true);
+        pending.put(context, pendingKey(given, named), true);
         context.emit(new ErasurePending(given.number(), given.dueAt(), named.size()));
     }
 
@@ -224,7 +224,7 @@ record ErasureOrders(
         List<Registration> named = order.commitments().stream()
                 .map(commitment -> entries.find(context, commitment).orElseThrow())
                 .toList();
-        pending.remove(context, new PendingOrder(organisationOf(named), order.dueAt(), order.number()));
+        pending.remove(context, pendingKey(given(order), named));
         return named;
     }
 
@@ -233,8 +233,14 @@ record ErasureOrders(
                 || !entries.due(state, organisation, now, 1).isEmpty();
     }
 
+    /** The governors' orders come first: else a controller could put any number of its own before them. */
     private Optional<ErasureOrder> dueOrder(StateReader state, String organisation, Instant now) {
-        return pending.entries(state).under(organisation).first(1).stream()
+        return dueOrder(state, organisation, ErasureCause.MAJORITY, now)
+                .or(() -> dueOrder(state, organisation, ErasureCause.ORGANISATION, now));
+    }
+
+    private Optional<ErasureOrder> dueOrder(StateReader state, String organisation, ErasureCause cause, Instant now) {
+        return pending.entries(state).under(organisation, cause).first(1).stream()
                 .filter(row -> !row.key().dueAt().isAfter(now))
                 .findFirst()
                 .flatMap(row -> orders.get(state, row.key().number()));
@@ -311,8 +317,9 @@ record ErasureOrders(
         return named.stream().map(entry -> entry.terms().dataClass()).distinct().toList();
     }
 
-    private static String organisationOf(List<Registration> ofOneClass) {
-        return ofOneClass.get(0).terms().dataClass().organisation();
+    private static PendingOrder pendingKey(Given given, List<Registration> ofOneClass) {
+        String organisation = ofOneClass.get(0).terms().dataClass().organisation();
+        return new PendingOrder(organisation, given.cause(), given.dueAt(), given.number());
     }
 
     private static boolean byGovernors(CallContext context) {

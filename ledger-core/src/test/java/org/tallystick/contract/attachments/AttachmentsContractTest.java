@@ -225,6 +225,33 @@ class AttachmentsContractTest extends RegisterBench {
     }
 
     @Test
+    void theGovernorsOrderDoesNotQueueBehindThoseOfAController() throws ContractRevert {
+        Hash decoy = register(BILLS);
+        Hash bill = register(BILLS);
+        erase(decoy);
+        decide(new Erase(List.of(bill)));
+        bench.advance(PERIOD);
+
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isTrue();
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(decoy)).isTrue();
+    }
+
+    @Test
+    void anOrderOfTheGovernorsThatStillWaitsDelaysNoneThatIsDue() throws ContractRevert {
+        Hash due = register(BILLS);
+        Hash waiting = register(BILLS);
+        erase(due);
+        bench.advance(PERIOD);
+        decide(new Erase(List.of(waiting)));
+
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(due)).isTrue();
+        assertThat(isErased(waiting)).isFalse();
+    }
+
+    @Test
     void aHoldCallsOffTheOrdersOfBothTheControllerAndTheGovernors() throws ContractRevert {
         Hash bill = register(BILLS);
         long ofController = erase(bill);

@@ -8,7 +8,7 @@ const SCHEMA_HASHES = new Map([
   ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['approvals', '2e50d02531cd56af70ec8fce9efee2d9305876619bd11a49e54201716a7425be'],
-  ['attachments', 'cb94ff5aefcde57b1b047d414a9bc1f6d5d7d20a673a0885e006f7814812663e'],
+  ['attachments', 'a24712488ecdbc235578165feb26ee8f3dee43aac8c580ac9b8307cea7c5d2c7'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
   ['members', 'f8782761b41b4ca330004372f6e3ac8f8a2440fe093f1bf0d786e6d2d246548f'],
