@@ -1,14 +1,31 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { GENERATOR, ORDER, toPaddedHex } from '#ballot/group.js';
 import { compareWithLedger, winnersOf } from '#ballot/verifier/ledger.js';
+
+/** Made by `FactorClaimTest` in Java. */
+const PROOF =
+  '007c631aa565c95ddbe7071d7a6fcdf63a05526eddcd3989058c7d535349d98d' +
+  '0c994a457a377e6efcaece31a6f15e447eb9b8d6925b0a17313af5d315f0e117';
+
+/** @param {bigint[]} numbers */
+const multiples = (...numbers) => numbers.map((number) => GENERATOR.times(number));
 
 /** A record and the rows that agree with it. */
 function counted() {
   const questions = [{ question: 'Which?', answers: ['pool', 'trees'], min: 1, max: 1, blank: true }];
   const election = { uuid: 'id', name: 'Park', description: '', questions, fingerprint: 'print' };
   const figures = { credentials: 9, credentialList: 'list', isWeighted: false, ballots: 6, counted: 6, weight: 6 };
+  const claims = [{ trustee: 2, key: GENERATOR.times(7n), alphas: multiples(2n, 3n), factors: multiples(14n, 21n) }];
   return {
-    record: { ...figures, election, trustees: [{ threshold: 2, size: 3 }], result: [[1, 3, 2]], lastEvent: 'last' },
+    record: {
+      ...figures,
+      claims,
+      election,
+      trustees: [{ threshold: 2, size: 3 }],
+      result: [[1, 3, 2]],
+      lastEvent: 'last',
+    },
     election: { fingerprint: 'print' },
     terms: {
       poll: 'id',
@@ -28,7 +45,7 @@ function counted() {
       phase: 'COUNTED',
       turnout: 6,
       lastEvent: { hash: 'last' },
-      result: { questions: [{ blank: 1, votes: [3, 2], winners: [0] }] },
+      result: { questions: [{ blank: 1, votes: [3, 2], winners: [0] }], trustees: [2], proofs: [PROOF] },
     },
   };
 }
@@ -42,23 +59,23 @@ function compareAfter(changes) {
     const parent = names.slice(0, -1).reduce((object, name) => object[name], all);
     parent[names[names.length - 1]] = value;
   }
-  compareWithLedger(all.record, all);
+  return compareWithLedger(all.record, all);
 }
 
-const UNCOUNTED = { 'record.result': undefined, 'head.result': undefined };
+const UNCOUNTED = { 'record.claims': [], 'record.result': undefined, 'head.result': undefined };
 
-test('the rows of a counted, an open and a void poll agree with their records', () => {
-  compareAfter({});
-  compareAfter({ ...UNCOUNTED, 'head.phase': 'OPEN' });
-  compareAfter({ ...UNCOUNTED, 'head.phase': 'VOID', 'terms.minTurnout': 7 });
+test('the rows of a counted, an open and a void poll agree with their records', async () => {
+  await compareAfter({});
+  await compareAfter({ ...UNCOUNTED, 'head.phase': 'OPEN' });
+  await compareAfter({ ...UNCOUNTED, 'head.phase': 'VOID', 'terms.minTurnout': 7 });
 });
 
-test('a record with another last event is not that of the ledger', () => {
-  assert.throws(() => compareAfter({ 'record.lastEvent': 'earlier' }), { reason: 'OTHER_RECORD' });
-  assert.throws(() => compareAfter({ 'head.lastEvent': undefined }), { reason: 'OTHER_RECORD' });
+test('a record with another last event is not that of the ledger', async () => {
+  await assert.rejects(compareAfter({ 'record.lastEvent': 'earlier' }), { reason: 'OTHER_RECORD' });
+  await assert.rejects(compareAfter({ 'head.lastEvent': undefined }), { reason: 'OTHER_RECORD' });
 });
 
-test('a contract that shows anything else than its record says is found out', () => {
+test('a contract that shows anything else than its record says is found out', async () => {
   const lies = [
     { 'election.fingerprint': 'shown to voters' },
     { 'terms.name': 'Square' },
@@ -70,6 +87,12 @@ test('a contract that shows anything else than its record says is found out', ()
     { 'record.isWeighted': true },
     { 'record.counted': 5 },
     { 'head.turnout': 7 },
+    { 'record.claims.0.factors': multiples(15n, 20n) },
+    { 'head.result.trustees': [1] },
+    { 'head.result.proofs': [] },
+    { 'head.result.proofs.0': '' },
+    { 'head.result.proofs.0': PROOF.slice(0, 64) + toPaddedHex(BigInt(`0x${PROOF.slice(64)}`) + ORDER) },
+    { 'record.result': undefined, 'head.result': undefined, 'head.phase': 'VOID', 'terms.minTurnout': 7 },
     { 'head.result.questions.0.blank': 0 },
     { 'head.result.questions.0.votes': [2, 3] },
     { 'head.result.questions.0.winners': [1] },
@@ -79,7 +102,7 @@ test('a contract that shows anything else than its record says is found out', ()
     { ...UNCOUNTED, 'head.phase': 'VOID' },
   ];
   for (const lie of lies) {
-    assert.throws(() => compareAfter(lie), { reason: 'OTHER_FIGURES' }, JSON.stringify(lie));
+    await assert.rejects(compareAfter(lie), { reason: 'OTHER_FIGURES' }, JSON.stringify(lie));
   }
 });
 

@@ -49,6 +49,7 @@ import org.tallystick.contracts.poll.PollRecords.TooEarly;
 import org.tallystick.contracts.poll.PollRecords.WrongPhase;
 import org.tallystick.contracts.poll.TrusteeRecords.AlreadySent;
 import org.tallystick.contracts.poll.TrusteeRecords.Announce;
+import org.tallystick.contracts.poll.TrusteeRecords.Awaiting;
 import org.tallystick.contracts.poll.TrusteeRecords.BrokenPromise;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
@@ -239,13 +240,13 @@ class PollAttacksIT extends PollAttacks {
         seat.open();
         voteTwice(seat.poll);
         Path seed = cluster.seed(seat.poll, 2);
-        Path away = Files.move(seed, directory.resolve("away")); // so the cheat is among the first three
+        Path away = Files.move(seed, directory.resolve("away")); // so the poll waits for the cheat
         cluster.passDeadline(seat.poll, Phase.CLOSED);
 
-        seat.decrypt(seat.decryption(1));
-        seat.await(Step.DECRYPTION, THRESHOLD);
+        assertReverts(PollFault.DECRYPTION, () -> seat.decrypt(seat.decryption(1)));
+        seat.await(Step.DECRYPTION, THRESHOLD - 1);
         assertReverts(
-                PollFault.RESULT,
+                new Awaiting(Step.DECRYPTION),
                 () -> cluster.send(new Announce(seat.poll.id(), List.of(1, 3, 4), List.of(0, 1, 1, 1, 1, 1))));
         Files.move(away, seed);
 

@@ -2,6 +2,8 @@ package org.tallystick.ballot;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.LastEvent;
 import org.tallystick.contracts.poll.PollRecords.Overview;
@@ -9,8 +11,10 @@ import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.internal.FactorClaim;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 
 /** Finds where the rows of a poll say anything else than its verified record. */
 final class LedgerComparison {
@@ -35,6 +39,8 @@ final class LedgerComparison {
         } else if (record.ballots() != head.turnout()) {
             return Optional.of(
                     "the record has " + record.ballots() + " ballots, and the ledger says " + head.turnout());
+        } else if (!areFactorsProved(record, head)) {
+            return Optional.of("the ledger's result does not prove that the record's decryptions are right");
         } else if (!resultsOf(record, terms).equals(head.result().map(Result::questions))
                 || record.result().isPresent() != (head.phase() == Phase.COUNTED)) {
             return Optional.of("the ledger shows other counts or winners than follow from the record");
@@ -59,6 +65,21 @@ final class LedgerComparison {
         } catch (IllegalArgumentException textsThatNoElectionHas) {
             return false;
         }
+    }
+
+    /** Whether the record has the decryptions that the result names and proves; without a result it must have none. */
+    private static boolean areFactorsProved(PollVerifier.Valid record, Head head) {
+        List<Integer> trustees = head.result().map(Result::trustees).orElse(List.of());
+        List<Bytes> proofs = head.result().map(Result::proofs).orElse(List.of());
+        if (!trustees.equals(record.factors().keySet().stream().sorted().toList())
+                || proofs.size() != trustees.size()) {
+            return false;
+        }
+        String fingerprint = RecordJson.base64(record.election());
+        return IntStream.range(0, trustees.size())
+                .allMatch(place -> new FactorClaim(
+                                Group.unmetered(), fingerprint, record.factors().get(trustees.get(place)))
+                        .isProvedBy(proofs.get(place)));
     }
 
     private static Optional<List<QuestionResult>> resultsOf(PollVerifier.Valid record, Terms terms) {

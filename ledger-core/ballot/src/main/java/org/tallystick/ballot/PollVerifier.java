@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -18,6 +19,7 @@ import org.tallystick.contracts.poll.Question;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
@@ -25,7 +27,8 @@ import org.tallystick.model.Hash;
  * questions, also with {@code Single} trustees, weights and second votes.
  *
  * <p>It checks the chain of events, the key ceremony, every credential and ballot, the encrypted tally, the partial decryptions
- * and the counts. That shows that a record is right in itself. {@link Valid#differenceFrom} shows that it is a ledger's.
+ * and the counts. That shows that a record is right in itself, by the rules of Belenios. These let a trustee who also casts the last
+ * ballot shift the counts. {@link Valid#differenceFrom} shows that none has, and that the record is a ledger's.
  */
 public final class PollVerifier {
     private static final int WAITING_CHECKS_A_THREAD = 4;
@@ -51,6 +54,7 @@ public final class PollVerifier {
      * @param ballots how many count
      * @param replacedBallots how many more a second vote has replaced
      * @param lastEvent the hash that fixes the whole record
+     * @param factors by the number of each trustee that has decrypted: its key, and alpha and factor of each choice
      * @param result for each question the count of each choice, the blank one first
      */
     public record Valid(
@@ -67,11 +71,12 @@ public final class PollVerifier {
             int ballots,
             int replacedBallots,
             Hash lastEvent,
+            Map<Integer, Bytes> factors,
             Optional<List<List<Long>>> result)
             implements Verdict {
         /**
          * Compares the record with a ledger's rows, which should come from a verified proof. It trusts no contract: the terms, the
-         * turnout, the counts and the winners that the ledger shows must all follow from the record.
+         * turnout, the counts and the winners that the ledger shows must all follow from the record, and the result must prove its factors.
          *
          * @return the first difference as a sentence; empty if this is that poll's whole record as of the proof's block
          */
@@ -149,6 +154,7 @@ public final class PollVerifier {
                 audit.ballots(),
                 audit.replacedBallots(),
                 audit.chain().last(),
+                audit.claims(),
                 audit.counts().map(counts -> RecordJson.split(election.questions(), counts)));
     }
 }

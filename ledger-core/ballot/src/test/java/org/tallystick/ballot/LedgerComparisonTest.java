@@ -14,10 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollBench;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.PollQueries;
+import org.tallystick.ballot.internal.record.BenchQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
-import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Query;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
@@ -25,6 +23,7 @@ import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.model.Bytes;
 
 /** The contract's own record passes, and rows that another release of it could have written do not. */
 class LedgerComparisonTest {
@@ -43,23 +42,10 @@ class LedgerComparisonTest {
         rows = poll.bench.query(new OverviewOf(poll.id));
 
         Path file = directory.resolve("poll.bel");
-        try (InputStream archive = new RecordStream(queriesOf(poll), rows, Long.MAX_VALUE)) {
+        try (InputStream archive = new RecordStream(new BenchQueries(poll.bench), rows, Long.MAX_VALUE)) {
             Files.copy(archive, file);
         }
         record = (PollVerifier.Valid) PollVerifier.verify(file);
-    }
-
-    private static PollQueries queriesOf(PollBench poll) {
-        return new PollQueries() {
-            @Override
-            public <R> R ask(Query<R> query) {
-                try {
-                    return poll.bench.query(query);
-                } catch (ContractRevert e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-        };
     }
 
     private static String withHead(Phase phase, int turnout, Optional<Result> result) {
@@ -101,9 +87,32 @@ class LedgerComparisonTest {
         assertThat(withHead(Phase.COUNTED, 3, real)).contains("ledger says 3");
         assertThat(withHead(Phase.VOID, 2, real)).contains("other counts");
         for (QuestionResult other : List.of(otherVotes, otherWinners)) {
-            assertThat(withHead(Phase.COUNTED, 2, Optional.of(new Result(List.of(other), List.of(1, 2, 4)))))
+            assertThat(withHead(
+                            Phase.COUNTED,
+                            2,
+                            Optional.of(new Result(
+                                    List.of(other),
+                                    List.of(1, 2, 4),
+                                    real.orElseThrow().proofs()))))
                     .contains("other counts or winners");
         }
+    }
+
+    @Test
+    void eachDecryptionOfTheRecordNeedsItsOwnProofInTheResult() {
+        Result real = rows.head().result().orElseThrow();
+        Bytes first = real.proofs().get(0);
+        List<Result> others = List.of(
+                new Result(real.questions(), List.of(1, 2, 3), real.proofs()),
+                new Result(real.questions(), List.of(1), List.of(first)),
+                new Result(real.questions(), List.of(1, 1, 1), List.of(first, first, first)),
+                new Result(real.questions(), real.trustees(), List.of(first, first, first)),
+                new Result(real.questions(), real.trustees(), List.of()));
+
+        for (Result other : others) {
+            assertThat(withHead(Phase.COUNTED, 2, Optional.of(other))).contains("decryptions");
+        }
+        assertThat(withHead(Phase.VOID, 2, Optional.empty())).contains("decryptions");
     }
 
     @Test
@@ -122,6 +131,7 @@ class LedgerComparisonTest {
                 record.ballots(),
                 0,
                 record.lastEvent(),
+                record.factors(),
                 record.result());
 
         assertThat(split.differenceFrom(rows).orElseThrow()).contains("groups of trustees");

@@ -9,6 +9,7 @@ import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.contracts.poll.internal.Decryptions;
 import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.FactorClaim;
 import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.contracts.poll.internal.SigmaProof;
 import org.tallystick.contracts.poll.internal.Words;
@@ -71,7 +72,7 @@ public final class PlainTrustee {
     }
 
     /**
-     * A partial decryption with valid proofs.
+     * A partial decryption whose proofs are valid by the rules of Belenios, and the best proof of its claim that it can make.
      *
      * @param error 0 for the right factors; any other number gives wrong ones, which the weak hash of the proof allows
      */
@@ -87,7 +88,16 @@ public final class PlainTrustee {
             words.add(group.encode(group.combine(alpha, share, group.generator(), shift)));
             words.add(respond(share, nonce, challenge));
         }
-        return Words.join(words);
+        return withProofOfClaim(share, new Decryptions(group, election, tally), Words.join(words));
+    }
+
+    /** Appends the proof that these factors are right, which is false if they are not. */
+    public Bytes withProofOfClaim(Scalar share, Decryptions tally, Bytes decryption) {
+        FactorClaim claim = tally.claim(power(share), decryption);
+        Scalar nonce = draw();
+        List<Bytes> commitments = List.of(power(nonce), group.encode(group.multiply(claim.base(), nonce)));
+        return Words.join(
+                List.of(decryption, respond(share, nonce, SigmaProof.challenge(group, claim.prefix(), commitments))));
     }
 
     private Bytes sign(String message) {

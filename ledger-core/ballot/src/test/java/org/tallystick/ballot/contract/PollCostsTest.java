@@ -13,6 +13,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.FlawedTerms;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
 import org.tallystick.contracts.poll.internal.Election;
@@ -23,14 +24,18 @@ import org.tallystick.testkit.ContractBench;
 class PollCostsTest {
     @ParameterizedTest
     @CsvSource({
-        "20, 5, 4, 3, 2", // the largest ballot
-        "1, 100, 3, 2, 1", // the longest proof
-        "20, 1, 10, 9, 1", // the announcement
-        "1, 1, 3, 2, 200" // a batch
+        "20, 5, 5, 4, 3, 2", // the largest ballot
+        "1, 100, 100, 3, 2, 1", // the longest proof
+        "1, 100, 1, 3, 2, 1", // a decryption
+        "20, 1, 1, 10, 9, 1", // the announcement
+        "1, 1, 1, 3, 2, 200" // a batch
     })
     void aPollIsRefusedWhereItsMostExpensiveCallWouldNotFit(
-            int questions, int options, int trustees, int threshold, int voters) throws Exception {
+            int questions, int options, int max, int trustees, int threshold, int voters) throws Exception {
         PollDraft draft = new PollDraft().withLongQuestions(questions, options);
+        draft.questions = draft.questions.stream()
+                .map(each -> new QuestionTerms(each.text(), each.min(), max, each.blank(), each.budget()))
+                .toList();
         draft.trustees = trustees;
         draft.threshold = threshold;
         draft.voters = voters;

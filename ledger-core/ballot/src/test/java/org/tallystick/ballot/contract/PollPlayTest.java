@@ -19,6 +19,7 @@ import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordAudit;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Close;
 import org.tallystick.contracts.poll.PollRecords.Head;
@@ -62,7 +63,8 @@ class PollPlayTest {
         }
         poll.close();
         int forger = 1 + random.nextInt(draft.trustees);
-        poll.send(forger, new Decrypt(poll.id, forger, poll.decryption(forger, 1)));
+        Decrypt forged = new Decrypt(poll.id, forger, poll.decryption(forger, 1));
+        PollReverts.assertReverts(PollFault.DECRYPTION, () -> poll.send(forger, forged));
         for (int move = 0; move < MOVES; move++) {
             disturb();
         }

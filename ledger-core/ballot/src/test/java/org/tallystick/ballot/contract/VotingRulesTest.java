@@ -225,11 +225,13 @@ class VotingRulesTest {
         Bytes spoiled = withFirstProofForSecondChoice(right);
         Bytes key = poll.trustee(1).verificationKey(poll.share(1));
         assertThat(spoiled).isNotEqualTo(right);
-        assertThat(new Decryptions(Group.unmetered(), poll.election(), poll.tally()).isProved(key, spoiled))
+        assertThat(new Decryptions(Group.unmetered(), poll.election(), poll.tally())
+                        .isProved(key, spoiled.slice(0, 3 * Decryptions.WORDS * Words.SIZE)))
                 .isTrue();
 
         assertReverts(new NotATrustee(), () -> poll.send(new Decrypt(poll.id, 1, spoiled)));
         assertReverts(new NotATrustee(), () -> poll.send(2, new Decrypt(poll.id, 1, spoiled)));
+        assertReverts(PollFault.DECRYPTION, () -> poll.send(1, new Decrypt(poll.id, 1, spoiled)));
 
         assertThat(poll.count(List.of(1, 2, 3)).trustees()).contains(1);
     }
@@ -253,16 +255,17 @@ class VotingRulesTest {
     @Test
     void aWrongFactorWithAValidProofDoesNotStopTheCount() throws Exception {
         voteAndClose();
-        poll.send(2, new Decrypt(poll.id, 2, poll.decryption(2, 1)));
+        assertReverts(PollFault.DECRYPTION, () -> poll.send(2, new Decrypt(poll.id, 2, poll.decryption(2, 1))));
         for (int trustee : List.of(1, 3, 4)) {
             poll.take(trustee, Step.DECRYPTION);
         }
 
-        assertReverts(PollFault.RESULT, () -> announce(List.of(1, 2, 3), 1, 2, 0));
+        assertReverts(new Awaiting(Step.DECRYPTION), () -> announce(List.of(1, 2, 3), 1, 2, 0));
         announce(List.of(1, 3, 4), 1, 2, 0);
 
-        assertThat(poll.head().result())
-                .contains(new Result(List.of(new QuestionResult(1, List.of(2, 0), List.of())), List.of(1, 3, 4)));
+        Result result = poll.head().result().orElseThrow();
+        assertThat(result.questions()).containsExactly(new QuestionResult(1, List.of(2, 0), List.of()));
+        assertThat(result.trustees()).containsExactly(1, 3, 4);
         assertReverts(new WrongPhase(Phase.COUNTED), () -> announce(List.of(1, 3, 4), 1, 2, 0));
     }
 

@@ -25,7 +25,8 @@ record PollCosts(Terms terms) {
     private static final int BYTES_OF_A_LENGTH = 4;
 
     boolean fit(Parameters limits) {
-        long units = Math.max(Math.max(ballotUnits(), announcementUnits()), Math.max(batchUnits(), ceremonyUnits()));
+        long ofCount = Math.max(decryptionUnits(), announcementUnits());
+        long units = Math.max(Math.max(ballotUnits(), ofCount), Math.max(batchUnits(), ceremonyUnits()));
         return UNITS_OF_A_CALL + units <= limits.maxResourceLimit()
                 && BYTES_OF_A_TRANSACTION + largestMessage() <= limits.maxTransactionBytes();
     }
@@ -38,7 +39,12 @@ record PollCosts(Terms terms) {
                 + terms.questions().size() * (2L * DECODE_UNITS + 2 * ENCODE_UNITS + 6 * COMPUTED_TERM_UNITS);
     }
 
-    /** For each choice it decodes and multiplies a factor of each trustee, and the count. A decryption takes less. */
+    /** For each choice it decodes alpha and factor twice: for their own proof, and for the one over all choices. */
+    private long decryptionUnits() {
+        return choices() * (4 * DECODE_UNITS + 2 * COMBINE_UNITS + 6 * TERM_UNITS + ENCODE_UNITS + 12 * SCALAR_UNITS);
+    }
+
+    /** For each choice it decodes and multiplies a factor of each trustee, and the count. */
     private long announcementUnits() {
         long points = terms.threshold() + 1L;
         return choices() * (points * (DECODE_UNITS + TERM_UNITS + 5 * SCALAR_UNITS) + 2 * COMBINE_UNITS + ENCODE_UNITS);

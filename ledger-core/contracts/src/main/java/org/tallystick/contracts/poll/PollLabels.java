@@ -260,6 +260,7 @@ final class PollLabels {
             lastEvent = laatste gebeurtenis
             height = hoogte
             result = uitslag
+            proofs = bewijzen
             votes = stemmen
             vote = stem
             voters = kiezers

@@ -260,8 +260,14 @@ public abstract class PollRecords extends TrusteeRecords {
     /** The blank votes of a question, the votes of each option, and the places of those that win within its budget, best first. */
     public record QuestionResult(int blank, List<Integer> votes, List<Integer> winners) {}
 
-    /** The result of each question, and the trustees whose decryptions give it. */
-    public record Result(List<QuestionResult> questions, List<Integer> trustees) {}
+    /**
+     * What a poll has decided.
+     *
+     * @param questions the result of each
+     * @param trustees those whose decryptions give it
+     * @param proofs for each of them the proof that its factors are right, which a Belenios record lacks
+     */
+    public record Result(List<QuestionResult> questions, List<Integer> trustees, List<Bytes> proofs) {}
 
     /**
      * All that changes about a poll, in one small row.

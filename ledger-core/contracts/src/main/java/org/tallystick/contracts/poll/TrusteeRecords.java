@@ -38,7 +38,7 @@ public abstract class TrusteeRecords extends RecordContract {
 
     private static final int MAX_CHOICES = MAX_OPTIONS + MAX_QUESTIONS; // each question can have a blank
     private static final int MAX_KEY_MESSAGE = 512;
-    private static final int MAX_DECRYPTION = MAX_CHOICES * 96;
+    private static final int MAX_DECRYPTION = MAX_CHOICES * 96 + 64;
 
     TrusteeRecords(String id, int version) {
         super(id, version);
@@ -95,7 +95,7 @@ public abstract class TrusteeRecords extends RecordContract {
      */
     public record Endorse(@MaxBytes(MAX_ID) String poll, int trustee, Hash credentials) implements Call<Void> {}
 
-    /** A trustee's partial decryption of the closed tally, once. Only its service may send it. */
+    /** A trustee's partial decryption of the closed tally, with the proof that it is right; once. Only its service may send it. */
     public record Decrypt(
             @MaxBytes(MAX_ID) String poll,
             int trustee,

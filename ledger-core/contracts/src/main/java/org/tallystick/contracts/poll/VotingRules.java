@@ -106,10 +106,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
         }
     }
 
-    /**
-     * A proved factor can still be wrong. So all are kept, and only those that give counts enter the record. The sender matters: any
-     * validator that sees a decryption on its way can make a wrong one of it with valid proofs, and would use up the trustee's turn.
-     */
+    /** All decryptions are kept, and only those of the announcement enter the record. */
     void decrypt(Decrypt call, CallContext context) throws ContractRevert {
         Head head = tables.head(context, call.poll(), Phase.CLOSED);
         ceremony.requireService(context, call.poll(), call.trustee());
@@ -117,7 +114,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
                 .orElseThrow();
         tables.post(context, head, Step.DECRYPTION, new Message(call.trustee(), call.decryption(), List.of()));
         Decryptions decryptions = decryptions(context, head, tables.termsOf(context, call.poll()));
-        require(decryptions.isProved(key, call.decryption()), PollFault.DECRYPTION);
+        require(decryptions.isRight(key, call.decryption()), PollFault.DECRYPTION);
     }
 
     void announce(Announce call, CallContext context) throws ContractRevert {
@@ -134,7 +131,8 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
                     .chain();
         }
         chain = chain.result(RecordJson.result(terms.asked(), counts)).chain();
-        Result result = new Result(QuestionResults.of(terms, call.counts()), call.trustees());
+        List<Bytes> proofs = parts.stream().map(Decryptions::proofOfClaim).toList();
+        Result result = new Result(QuestionResults.of(terms, call.counts()), call.trustees(), proofs);
         tables.finish(context, head.after(chain).withResult(result), Phase.COUNTED);
     }
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.ballot.PollVerifier;
+import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.Question;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.BlockHeader;
@@ -17,9 +18,13 @@ import org.tallystick.proof.VerificationResult;
  * What {@code verify-poll} says of a valid record. The record's texts are quoted, so that they cannot pass for a verdict.
  *
  * @param proof present if it ties the record to a ledger
- * @param isVoid whether that proof shows that the poll is void
+ * @param phase where that proof shows the poll to stand
  */
-record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, boolean isVoid) {
+record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, Optional<Phase> phase) {
+    boolean isVoid() {
+        return phase.equals(Optional.of(Phase.VOID));
+    }
+
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("Poll " + record.poll() + ": " + SafeText.quote(record.name()));
@@ -65,15 +70,20 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
 
     private String verdict() {
         if (record.result().isPresent()) {
-            return "VALID. The counts are the sum of valid ballots of listed credentials.";
+            return proof.isPresent()
+                    ? "VALID. The counts are the sum of valid ballots of listed credentials."
+                    : "VALID by the rules of Belenios. These let a trustee who also casts the last ballot shift the counts;"
+                            + " only a ledger's proof shows that none has.";
+        } else if (isVoid()) {
+            return "VALID and VOID. The poll has closed below its minimum turnout, and has no result.";
         }
-        return isVoid
-                ? "VALID and VOID. The poll has closed below its minimum turnout, and has no result."
-                : "NO RESULT. The record is right as far as it goes: the poll is not counted, or the file is cut short.";
+        return "NO RESULT. The record is right as far as it goes: "
+                + phase.map(shown -> "at that block the poll is " + shown + ".")
+                        .orElse("the poll is not counted, or the file is cut short.");
     }
 
     Map<String, Object> json() {
-        String withoutResult = isVoid ? "VOID" : "NO_RESULT";
+        String withoutResult = isVoid() ? "VOID" : "NO_RESULT";
         return JsonText.object(
                 "verdict", record.result().isPresent() ? "VALID" : withoutResult,
                 "poll", record.poll(),
@@ -87,6 +97,7 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
                 "block",
                         proof.map(verified -> verified.proof().subject().height())
                                 .orElse(null),
+                "phase", phase.orElse(null),
                 "result", record.result().orElse(null));
     }
 }

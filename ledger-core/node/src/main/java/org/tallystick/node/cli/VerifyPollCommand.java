@@ -29,14 +29,14 @@ import picocli.CommandLine.Parameters;
         description = {
             "Verify the record of a poll offline.",
             "It checks the trustees' keys, every ballot, the tally and the result of a Belenios archive. With --proof it also"
-                    + " checks that this is the record of a ledger."
+                    + " checks that this is the record of a ledger, and that no trustee has shifted the counts."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the record is valid, and has a result or is proven to be void",
             "1:the record or the proof is rejected, with the reason",
             "2:the command line is wrong",
-            "3:a file cannot be read, or the record is of a kind or size that is not supported",
+            "3:not checked: a file cannot be read, memory is short, or the record's kind or size is not supported",
             "4:the record is valid as far as it goes, but has no result"
         })
 final class VerifyPollCommand {
@@ -90,6 +90,9 @@ final class VerifyPollCommand {
             return fail(program, CANNOT_RUN, "CANNOT_RUN", e.getMessage());
         } catch (IOException e) {
             return fail(program, CANNOT_RUN, "CANNOT_RUN", "A file cannot be read: " + e);
+        } catch (OutOfMemoryError
+                | IllegalStateException e) { // the program's own exit code for these means "rejected" here
+            return fail(program, CANNOT_RUN, "CANNOT_RUN", "NOT CHECKED: Java or the program has failed: " + e);
         }
     }
 
@@ -113,7 +116,7 @@ final class VerifyPollCommand {
                     : reject(program, fault, rejected.message());
         }
         PollVerifier.Valid record = (PollVerifier.Valid) verdict;
-        boolean isVoid = false;
+        Optional<Phase> phase = Optional.empty();
         if (proof.isPresent()) {
             Optional<Overview> rows = rowsOf(record.poll(), proof.get());
             Optional<String> difference = rows.isPresent()
@@ -122,11 +125,11 @@ final class VerifyPollCommand {
             if (difference.isPresent()) {
                 return reject(program, "NOT_THE_LEDGERS", difference.get());
             }
-            isVoid = rows.get().head().phase() == Phase.VOID;
+            phase = Optional.of(rows.get().head().phase());
         }
-        PollRecordReport report = new PollRecordReport(record, proof, isVoid);
+        PollRecordReport report = new PollRecordReport(record, proof, phase);
         program.print(report.text(), report.json());
-        return record.result().isPresent() || isVoid || mayBeUnfinished ? VALID : NO_RESULT;
+        return record.result().isPresent() || report.isVoid() || mayBeUnfinished ? VALID : NO_RESULT;
     }
 
     private static Optional<Overview> rowsOf(String poll, VerificationResult.Verified proof) {

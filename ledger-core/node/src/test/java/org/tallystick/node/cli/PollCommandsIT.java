@@ -126,7 +126,8 @@ class PollCommandsIT {
         String verify = "verify-poll --unfinished --genesis " + directory.relativize(genesis) + " out/" + poll
                 + ".bel --proof ";
         Exit rejected = Exit.values()[1];
-        assertThat(here(verify + "out/" + poll + ".proof", Exit.OK)).contains("whole record as of block", "NO RESULT");
+        assertThat(here(verify + "out/" + poll + ".proof", Exit.OK))
+                .contains("whole record as of block", "NO RESULT", "the poll is OPEN");
         assertThat(here(verify + "early/" + poll + ".proof", rejected)).contains("NOT_THE_LEDGERS", "last event");
         assertThat(here(verify + "list.txt", rejected)).contains("proves nothing");
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class VerifyPollCommandTest {
     @Test
     void aValidRecordShowsItsCounts() {
         assertThat(verify(0, vector("valid-referendum")))
-                .contains("1  (blank)", "6  \"Voor\"", "not checked", "Verdict: VALID");
+                .contains("1  (blank)", "6  \"Voor\"", "not checked", "Verdict: VALID by the rules of Belenios");
         assertThat(verify(0, vector("valid-referendum"), "--json"))
                 .contains("\"verdict\":\"VALID\"", "\"result\":[[1,6,5]]");
     }
@@ -103,9 +104,10 @@ class VerifyPollCommandTest {
                 1,
                 0,
                 Hash.ZERO,
+                Map.of(),
                 Optional.of(List.of(List.of(1L))));
 
-        String text = new PollRecordReport(record, Optional.empty(), false).text();
+        String text = new PollRecordReport(record, Optional.empty(), Optional.empty()).text();
 
         assertThat(text).doesNotContain("\u001b");
         assertThat(text.lines()).filteredOn(line -> line.startsWith("Verdict")).hasSize(1);

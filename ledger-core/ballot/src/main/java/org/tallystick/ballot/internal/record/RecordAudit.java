@@ -17,6 +17,7 @@ import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.internal.Decryptions;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.contracts.poll.internal.FactorClaim;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.crypto.Sha256;
@@ -325,6 +326,17 @@ public final class RecordAudit {
     /** The audit's own sum of the ballots that count: alpha and beta of each choice. */
     public Bytes tally() {
         return setup().ballots().tally();
+    }
+
+    /** The words of a {@link FactorClaim} for each trustee that has decrypted. */
+    public Map<Integer, Bytes> claims() {
+        Map<Integer, Bytes> claims = new HashMap<>();
+        partials.forEach((trustee, partial) -> claims.put(
+                trustee,
+                decryptions()
+                        .claim(setup().trustees().verificationKey(trustee), partial)
+                        .words()));
+        return Map.copyOf(claims);
     }
 
     /** The count of each choice, once the result is accepted. */

@@ -167,7 +167,7 @@ final class TrusteeKeys {
         return verificationKeys.get(trustee - 1);
     }
 
-    /** Weights all partial decryptions, also those beyond a threshold, so that a record with a wrong factor never passes. */
+    /** Weights all partial decryptions, also those beyond a threshold, so that each of them bears on the result. */
     List<Decryptions.Weighted> weigh(Decryptions decryptions, Map<Integer, Bytes> byTrustee) throws RecordRejected {
         List<Decryptions.Weighted> weighted = new ArrayList<>();
         for (Committee committee : committees) {

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.internal.Decryptions;
 import org.tallystick.contracts.poll.internal.Election;
+import org.tallystick.contracts.poll.internal.FactorClaim;
 import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.contracts.poll.internal.Words;
@@ -111,7 +112,10 @@ public final class TrusteeSecrets {
             for (int alpha = 0; alpha < words.size(); alpha += 2) {
                 factors.add(key.multiplyAndProve(words.get(alpha), statement));
             }
-            return Words.join(factors);
+            Bytes decryption = Words.join(factors);
+            FactorClaim claim = new Decryptions(ceremony.group(), election, tally).claim(key.publicKey(), decryption);
+            Bytes proved = key.multiplyAndProve(ceremony.group().encode(claim.base()), claim.prefix());
+            return Words.join(List.of(decryption, Decryptions.proofOfClaim(proved)));
         }
     }
 

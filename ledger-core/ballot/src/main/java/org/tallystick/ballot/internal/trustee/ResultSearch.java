@@ -7,7 +7,7 @@ import org.tallystick.contracts.poll.TrusteeRecords.Announce;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.internal.Decryptions;
 
-/** Finds trustees whose decryptions give counts. A factor can be wrong although its proof holds, so it tries every subset. */
+/** Finds trustees whose decryptions give counts. It checks no proof and trusts no contract to have, so it tries every subset. */
 record ResultSearch(Decryptions tally, int threshold, int turnout) {
     /** Empty if no threshold of these decryptions, which are in the order of their trustees, gives counts. */
     Optional<Announce> among(List<Message> decryptions) {

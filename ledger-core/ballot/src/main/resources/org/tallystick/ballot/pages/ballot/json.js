@@ -7,7 +7,7 @@ const MAX_DEPTH = 16;
 
 /** In valid JSON: a text, with a colon if it is a name; a number; or a bracket. */
 const TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[[\]{}]/g;
-const WHOLE_NUMBER = /^(0|-?[1-9]\d{0,17})$/;
+const WHOLE_NUMBER = /^(0|-?[1-9]\d{0,18})$/;
 const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
 
 /**
@@ -26,7 +26,8 @@ function checkTokens(json) {
         open[open.length - 1].add(text);
       }
     } else if (number) {
-      check(WHOLE_NUMBER.test(number), 'a number in a message is not a plain whole number');
+      const isWhole = WHOLE_NUMBER.test(number) && BigInt.asIntN(64, BigInt(number)) === BigInt(number);
+      check(isWhole, 'a number in a message is not a plain whole number of 64 bits');
     } else if ('[{'.includes(token)) {
       check(open.push(new Set()) <= MAX_DEPTH, 'a message is nested too deeply');
     } else {

@@ -45,6 +45,17 @@ class DecryptionsTest {
     }
 
     @Test
+    void onlyRightFactorsHaveAProofOfTheirClaim() {
+        Decryptions decryptions = record.vote(0, 0, 1).decryptions();
+        Bytes key = record.keys.get(0);
+
+        assertThat(decryptions.isRight(key, record.message(1, 0))).isTrue();
+        for (Bytes other : List.of(record.message(1, 5), record.message(2, 0), record.decryption(1, 0), Bytes.EMPTY)) {
+            assertThat(decryptions.isRight(key, other)).isFalse();
+        }
+    }
+
+    @Test
     void everyWordOfADecryptionIsChecked() {
         Decryptions decryptions = record.vote(0, 0, 1).decryptions();
         Bytes decryption = record.decryption(1, 0);

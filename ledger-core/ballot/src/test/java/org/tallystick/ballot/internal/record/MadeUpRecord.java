@@ -107,8 +107,13 @@ public final class MadeUpRecord {
         return new Decryptions(group, election(), tally);
     }
 
-    /** See {@link PlainTrustee#decrypt}. */
+    /** The part of {@link #message} that a record has. */
     public Bytes decryption(int number, int error) {
+        return message(number, error).slice(0, Election.choices(QUESTIONS) * Decryptions.WORDS * Words.SIZE);
+    }
+
+    /** See {@link PlainTrustee#decrypt}. */
+    public Bytes message(int number, int error) {
         PlainTrustee trustee = trustees.get(number - 1);
         return trustee.decrypt(trustee.share(trustees), election(), tally, error);
     }

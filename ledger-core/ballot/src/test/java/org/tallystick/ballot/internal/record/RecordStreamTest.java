@@ -47,7 +47,7 @@ class RecordStreamTest {
         poll.vote(1);
         poll.close();
         noteStage();
-        poll.send(2, new Decrypt(id, 2, poll.decryption(2, 1))); // a forged factor, which must stay out
+        poll.send(2, new Decrypt(id, 2, poll.decryption(2, 0))); // the result does not use it, so it must stay out
         poll.count(List.of(1, 3, 4));
         counted = noteStage();
     }

@@ -48,7 +48,7 @@ class TrusteeSecretsTest {
         for (int trustee : List.of(1, 2, 4)) {
             TrusteeSecrets.KeyShare share = TRUSTEES.keyShare(trustee);
             parts.add(share.decrypt(election, tally));
-            assertThat(checks.isProved(share.verificationKey(), parts.get(parts.size() - 1)))
+            assertThat(checks.isRight(share.verificationKey(), parts.get(parts.size() - 1)))
                     .isTrue();
         }
 

@@ -1,6 +1,7 @@
 package org.tallystick.ballot.internal.trustee;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.ballot.internal.trustee.BenchTrustee.settle;
 
 import java.nio.file.Files;
@@ -16,12 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollBench;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.contracts.poll.TrusteeRecords.Complain;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.contracts.poll.TrusteeRecords.Deal;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
@@ -136,9 +139,11 @@ class PollDutyTest {
         poll.reach(Phase.OPEN); // by trustees that can cheat; the real one has no seed, and announces all the same
         vote();
         poll.close();
-        for (int trustee = 1; trustee <= 4; trustee++) {
+        Decrypt forged = new Decrypt(poll.id, 2, poll.decryption(2, 1));
+        assertThatThrownBy(() -> poll.send(2, forged)).isInstanceOf(ContractRevert.class);
+        for (int trustee : List.of(1, 3, 4)) {
             assertThat(trustees.get(0).step()).isFalse();
-            poll.send(trustee, new Decrypt(poll.id, trustee, poll.decryption(trustee, trustee == 2 ? 1 : 0)));
+            poll.take(trustee, Step.DECRYPTION);
         }
 
         trustees.get(0).step();

@@ -13,7 +13,8 @@ import org.tallystick.model.Bytes;
  * Checks and combines the partial decryptions of one tally (specification, "Partial decryptions" and "Election result").
  * A binary partial decryption has three words for each choice: factor, challenge, response.
  *
- * <p>The hash of a proof omits the factor, so a trustee can prove a wrong one. Only {@link #give} shows that factors are right.
+ * <p>These proofs hold for wrong factors too, even for such as give other counts. On the ledger the proof of a {@link FactorClaim}
+ * follows them, and only {@link #isRight} shows that factors are right.
  *
  * @param tally alpha and beta of each choice, summed from checked ballots
  */
@@ -47,16 +48,35 @@ public record Decryptions(Group group, Election election, Bytes tally) {
             if (factor.isEmpty() || proof.isEmpty()) {
                 return false;
             }
-            Scalar challenge = proof.orElseThrow().challenge();
-            Scalar response = proof.orElseThrow().response();
-            List<Element> commitments = List.of(
-                    group.combine(group.generator(), response, key, challenge),
-                    group.combine(element(Words.at(tally, 2 * choice)), response, factor.orElseThrow(), challenge));
-            if (!challenge.equals(SigmaProof.challenge(group, prefix, group.encode(commitments)))) {
+            Element alpha = element(Words.at(tally, 2 * choice));
+            if (!proof.orElseThrow().multiplies(group, key, alpha, factor.orElseThrow(), prefix)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Whether the bytes are a {@linkplain #isProved proved} decryption, followed by the proof of its {@linkplain #claim claim}. */
+    public boolean isRight(Bytes verificationKey, Bytes message) {
+        return Words.has(message, WORDS * choices() + SigmaProof.WORDS)
+                && isProved(verificationKey, message.slice(0, WORDS * choices() * Words.SIZE))
+                && claim(verificationKey, message).isProvedBy(proofOfClaim(message));
+    }
+
+    /** What a trustee claims with a proved decryption. */
+    public FactorClaim claim(Bytes verificationKey, Bytes decryption) {
+        List<Bytes> words = new ArrayList<>(List.of(Words.at(verificationKey, 0)));
+        for (int choice = 0; choice < choices(); choice++) {
+            words.add(Words.at(tally, 2 * choice));
+            words.add(Words.at(decryption, WORDS * choice));
+        }
+        return new FactorClaim(group, election.fingerprint(), Words.join(words));
+    }
+
+    /** The end of a message that {@link #isRight}, for which a record has no place. */
+    public static Bytes proofOfClaim(Bytes message) {
+        int size = SigmaProof.WORDS * Words.SIZE;
+        return message.slice(message.size() - size, size);
     }
 
     /** The JSON of a partial decryption of the right size with canonical scalars. */

@@ -44,6 +44,14 @@ public record SigmaProof(Scalar challenge, Scalar response) {
         return challenge.equals(challenge(group, prefix, List.of(group.encode(commitment))));
     }
 
+    /** Whether this proves that {@code product} is {@code base} times the private key; soundly only if the text fixes all three. */
+    public boolean multiplies(Group group, Element key, Element base, Element product, String prefix) {
+        List<Element> commitments = List.of(
+                group.combine(group.generator(), response, key, challenge),
+                group.combine(base, response, product, challenge));
+        return challenge.equals(challenge(group, prefix, group.encode(commitments)));
+    }
+
     /** The two words. */
     public Bytes toBytes() {
         return Words.join(List.of(challenge.toBytes(), response.toBytes()));

@@ -68,7 +68,7 @@ export function checkYourself(poll, relay, signal) {
   const run = () =>
     verdictOf(async () => {
       const record = await verify((stop) => fetchRecord(recordAddress(poll, relay), stop));
-      compareWithLedger(record, poll);
+      await compareWithLedger(record, poll);
       return { record, poll };
     });
   if (poll.head.phase === 'CLOSED') {

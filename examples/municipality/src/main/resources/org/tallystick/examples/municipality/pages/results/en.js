@@ -65,7 +65,7 @@ export default {
   'others.belenios':
     'Two programs by other people read this format, Belenios. Run them in a folder with only the record:',
   'others.limits': 'Use both: version 3.0 of the first does not add up the ballots, and the second is slow.',
-  'others.ours': 'Our own program checks the proof too, and is much faster for a large poll:',
+  'others.ours': 'Our own program is faster, and checks the proof too. Only that shows that no key holder has cheated:',
   'others.chain': 'Ask one of the other organisations for the genesis file. The id of its ledger must be:',
   'others.page': 'Or check the files on a page that you can save',
 
@@ -84,6 +84,8 @@ export default {
   'valid.noBallots': 'It has no ballots.',
   'valid.replaced': 'Replaced by a later ballot of the same code, and not counted: {count:number}.',
   'valid.result': 'The result is the sum of the ballots. Each code counts once.',
+  'valid.resultInItself':
+    'The result fits the ballots. But a key holder who votes last can shift it, and only the proof rules that out.',
   'valid.noResult': 'It has no result.',
   'valid.ledger': 'It is the record that {names} signed for, as of {time:moment}.',
   'valid.noLedger':

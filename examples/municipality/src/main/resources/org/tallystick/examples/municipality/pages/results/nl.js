@@ -70,7 +70,8 @@ export default {
   'others.belenios':
     'Twee programma’s van anderen lezen dit formaat, Belenios. Start ze in een map met alleen het verslag:',
   'others.limits': 'Gebruik ze allebei: versie 3.0 van het eerste telt de stemmen niet na, en het tweede is traag.',
-  'others.ours': 'Ons eigen programma controleert ook het bewijs, en is veel sneller bij een grote peiling:',
+  'others.ours':
+    'Ons programma is sneller en controleert ook het bewijs. Alleen dat toont dat geen sleutelhouder knoeide:',
   'others.chain':
     'Vraag het genesisbestand aan een van de andere organisaties. Het kenmerk van het grootboek moet zijn:',
   'others.page': 'Of controleer de bestanden op een pagina die u kunt bewaren',
@@ -91,6 +92,9 @@ export default {
   'valid.noBallots': 'Er staan geen stemmen in.',
   'valid.replaced': 'Vervangen door een latere stem met dezelfde code, en niet geteld: {count:number}.',
   'valid.result': 'De uitslag is de som van de stemmen. Elke code telt één keer.',
+  'valid.resultInItself':
+    'De uitslag past bij de stemmen. Een sleutelhouder die als laatste stemt kan hem wel verschuiven; ' +
+    'alleen het bewijs sluit dat uit.',
   'valid.noResult': 'Er staat geen uitslag in.',
   'valid.ledger': 'Het is het verslag waarvoor {names} tekenden, naar de stand van {time:moment}.',
   'valid.noLedger':

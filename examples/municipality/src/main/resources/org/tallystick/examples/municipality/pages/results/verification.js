@@ -109,7 +109,7 @@ function validWords({ record, poll }) {
   const checked = [
     ballots > 0 ? t('valid.ballots', { count: ballots, credentials }) : t('valid.noBallots'),
     counted < ballots && t('valid.replaced', { count: ballots - counted }),
-    t(result ? 'valid.result' : 'valid.noResult'),
+    result ? t(poll ? 'valid.result' : 'valid.resultInItself') : t('valid.noResult'),
     poll && t('valid.ledger', { names: organisations(poll.proof.signers), time: poll.proof.time }),
   ];
   const [tone, sentence] = conclusion({ record, poll });

@@ -60,7 +60,7 @@ export function drawVerifier({ ledger, ...options }) {
     const record = await verify(() => reading.then(() => file));
     const rowsOf = await reading;
     const poll = await rowsOf(record.election.uuid);
-    compareWithLedger(record, poll);
+    await compareWithLedger(record, poll);
     return { record, poll };
   }
 

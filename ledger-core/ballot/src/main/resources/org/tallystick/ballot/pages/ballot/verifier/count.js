@@ -5,10 +5,11 @@ import { choiceCount } from '../election.js';
 import { GENERATOR, invert, mod, parseScalar, sumOf } from '../group.js';
 import { decodeFor } from './elements.js';
 
-/** @import { Choice } from '../ballot.js' */
+/** @import { Choice, Proof } from '../ballot.js' */
 /** @import { Election } from '../election.js' */
 /** @import { Element } from '../group.js' */
 /** @import { Decryption, PollRecord } from './record.js' */
+/** @import { FactorClaim } from './factors.js' */
 /** @import { KeyHolders } from './trustees.js' */
 
 /**
@@ -21,6 +22,20 @@ function flatten({ questions }, rows) {
   const fits = rows.length === questions.length && rows.every((row, at) => row.length === choiceCount(questions[at]));
   check(fits, 'a message does not have the shape of the questions');
   return rows.flat();
+}
+
+/**
+ * Whether a proof shows that a product is a base times the secret of a key; soundly only if the context fixes all three.
+ * @param {string} context
+ * @param {{key: Element, base: Element, product: Element}} elements
+ * @param {Proof} proof
+ */
+export async function multiplies(context, { key, base, product }, { challenge, response }) {
+  const commitments = [
+    GENERATOR.times(response).plus(key.times(challenge)),
+    base.times(response).plus(product.times(challenge)),
+  ];
+  return (await challengeOf(context, commitments)) === challenge;
 }
 
 /**
@@ -37,12 +52,9 @@ async function checkDecryption(election, sums, key, decryption) {
   const factors = [];
   for (const [place, { alpha }] of sums.entries()) {
     const factor = decodeFor(encodedFactors[place], 'DECRYPTION');
-    const [challenge, response] = [parseScalar(proofs[place].challenge), parseScalar(proofs[place].response)];
-    const commitments = [
-      GENERATOR.times(response).plus(key.times(challenge)),
-      alpha.times(response).plus(factor.times(challenge)),
-    ];
-    check((await challengeOf(context, commitments)) === challenge, 'the proof of a decryption is wrong', 'DECRYPTION');
+    const proof = { challenge: parseScalar(proofs[place].challenge), response: parseScalar(proofs[place].response) };
+    const isProved = await multiplies(context, { key, base: alpha, product: factor }, proof);
+    check(isProved, 'the proof of a decryption is wrong', 'DECRYPTION');
     factors.push(factor);
   }
   return factors;
@@ -60,7 +72,7 @@ function lagrange(index, indexes) {
 }
 
 /**
- * What a group of trustees takes away from each sum. All its decryptions are used, so a wrong one spoils the result.
+ * What a group of trustees takes away from each sum. All its decryptions are used.
  * @param {KeyHolders} group
  * @param {(Element[] | undefined)[]} factors of each of its trustees
  * @returns {Element[]}
@@ -82,13 +94,14 @@ function combine({ threshold }, factors) {
  * @param {PollRecord} record
  * @param {KeyHolders[]} holders
  * @param {Choice[]} sums of the ballots that count, for each choice of all questions
+ * @returns {Promise<FactorClaim[]>} of the trustees that have decrypted, in the order of their numbers
  * @throws {LedgerError} TALLY, DECRYPTION, TOO_FEW_DECRYPTIONS, RESULT, MALFORMED, SCALAR
  */
 export async function checkCount(record, holders, sums) {
   const { setup, counted, weight, tally, decryptions, result } = record;
   const { election } = setup;
   if (!tally) {
-    return;
+    return [];
   }
   const isSum = JSON.stringify(flatten(election, tally.sums)) === JSON.stringify(encodeCiphertexts(sums));
   const hasSize = tally.ballots === counted.size && tally.weight === weight;
@@ -101,12 +114,17 @@ export async function checkCount(record, holders, sums) {
     check(owner <= keys.length, `trustee ${owner} does not exist`, 'DECRYPTION');
     factors[owner - 1] = await checkDecryption(election, sums, keys[owner - 1], decryption);
   }
+  const alphas = sums.map(({ alpha }) => alpha);
+  const claims = factors.flatMap((ofTrustee, place) =>
+    ofTrustee ? [{ trustee: place + 1, key: keys[place], alphas, factors: ofTrustee }] : [],
+  );
   if (!result) {
-    return;
+    return claims;
   }
   const ofGroups = holders.map((group) => combine(group, factors.splice(0, group.verificationKeys.length)));
   for (const [place, count] of flatten(election, result).entries()) {
     const plain = sums[place].beta.minus(sumOf(ofGroups.map((ofGroup) => ofGroup[place])));
     check(plain.equals(GENERATOR.times(BigInt(count))), 'the result is not what the decryptions give', 'RESULT');
   }
+  return claims;
 }

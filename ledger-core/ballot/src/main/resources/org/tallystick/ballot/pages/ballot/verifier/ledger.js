@@ -5,6 +5,7 @@ import { check, checkProven } from '../../../js/client/errors.js';
 import { verifyProof } from '../../../js/client/proofs.js';
 import { rowKey, rowValue } from '../../../js/client/records.js';
 import { readElection } from '../election.js';
+import { isProvedBy } from './factors.js';
 
 /** @import { Genesis } from '../../../js/client/genesis.js' */
 /** @import { Trust } from '../../../js/client/proofs.js' */
@@ -88,11 +89,27 @@ function asksAsIn({ uuid, name, description, questions }, terms) {
 }
 
 /**
+ * Whether the record has the decryptions that the result names and proves; without a result it must have none.
+ * @param {VerifiedRecord} record
+ * @param {{trustees: number[], proofs: string[]} | null | undefined} result
+ */
+async function areFactorsProved({ election, claims }, result) {
+  const { trustees, proofs } = result ?? { trustees: [], proofs: [] };
+  const decrypting = claims.map(({ trustee }) => trustee);
+  if (!isSame(trustees, decrypting) || proofs.length !== trustees.length) {
+    return false;
+  }
+  const verdicts = claims.map((claim, place) => isProvedBy(election.fingerprint, claim, proofs[place]));
+  return (await Promise.all(verdicts)).every(Boolean);
+}
+
+/**
  * @param {VerifiedRecord} record
  * @param {Omit<ProvenPoll, 'proof'>} poll
+ * @returns {Promise<void>}
  * @throws {LedgerError} OTHER_RECORD; OTHER_FIGURES if it is the ledger's record, but the rows say something else
  */
-export function compareWithLedger(record, { head, terms, election }) {
+export async function compareWithLedger(record, { head, terms, election }) {
   check(head.lastEvent?.hash === record.lastEvent, 'the ledger has another last event', 'OTHER_RECORD');
   /** @type {(holds: boolean, what: string) => void} */
   const agrees = (holds, what) => check(holds, `the ledger and its record disagree on ${what}`, 'OTHER_FIGURES');
@@ -102,6 +119,7 @@ export function compareWithLedger(record, { head, terms, election }) {
   const { hash, size } = terms.credentials;
   agrees(record.credentialList === hash && record.credentials === size, 'the list of credentials');
   agrees(!record.isWeighted && record.counted === ballots && ballots === head.turnout, 'the turnout');
+  agrees(await areFactorsProved(record, head.result), 'whether the decryptions are right');
   agrees(isSame(result && resultsOf(terms, result), head.result?.questions), 'the counts or the winners');
   agrees(Boolean(result) === (head.phase === 'COUNTED'), 'whether there is a result');
   const isEnough = ballots >= terms.minTurnout;

@@ -8,6 +8,7 @@ import { checkTrustees } from './trustees.js';
 
 /** @import { Choice } from '../ballot.js' */
 /** @import { Election } from '../election.js' */
+/** @import { FactorClaim } from './factors.js' */
 /** @import { Checked, ShareChecker } from './shares.js' */
 
 /**
@@ -21,6 +22,7 @@ import { checkTrustees } from './trustees.js';
  * @property {number} counted the ballots that count
  * @property {number} weight of those together; their number, unless credentials have weights
  * @property {{threshold: number, size: number}[]} trustees the groups that must all decrypt
+ * @property {FactorClaim[]} claims of those that have decrypted. Only `compareWithLedger` shows that they are true
  * @property {number[][] | undefined} result the count for each choice of each question; absent if the record ends earlier
  * @property {string} lastEvent the hash that fixes the whole record
  */
@@ -105,7 +107,7 @@ export async function verifyRecord(file, options = {}) {
   const holders = await checkTrustees(setup);
   const sums = await checkAllShares(file, record, options);
   onProgress?.({ step: 'COUNT', done: 0, total: 1 });
-  await checkCount(record, holders, sums);
+  const claims = await checkCount(record, holders, sums);
   signal?.throwIfAborted();
   return {
     election: setup.election,
@@ -116,6 +118,7 @@ export async function verifyRecord(file, options = {}) {
     counted: counted.size,
     weight,
     trustees: holders.map(({ threshold, verificationKeys }) => ({ threshold, size: verificationKeys.length })),
+    claims,
     result,
     lastEvent: lastEvent.hash,
   };
