@@ -91,6 +91,20 @@ test('the key proofs of the test vectors lead to their root', async () => {
   }
 });
 
+test('the keys of the ledger itself stand in the subtrees of the test vectors', async () => {
+  const keys = { schema: Buffer.from('stoken'), salt: fromHex(KEY_PROOFS['salt.key']) };
+  for (const [name, key] of Object.entries(keys)) {
+    assert.equal(await stateRoot('', key, Buffer.from(name), fromHex(KEY_PROOFS[name])), KEY_PROOFS.root);
+  }
+});
+
+test('an empty sibling has one form', async () => {
+  const rootOfAbsence = (/** @type {string} */ proof) => stateRoot('token', Buffer.from('k'), null, fromHex(proof));
+  await rootOfAbsence('00000100');
+  await assert.rejects(rootOfAbsence(`00000180${'00'.repeat(32)}`), /bitmap/);
+  await assert.rejects(rootOfAbsence('00000140'), /bitmap/);
+});
+
 test('a proof shows its block, its signers and its claims', async () => {
   const proof = await verify(PROOF_OF_EACH_KIND);
   assert.deepEqual([proof.height, proof.hash, proof.signers], ['7', FULL_BLOCK.hash.toString('hex'), ['Gouda']]);

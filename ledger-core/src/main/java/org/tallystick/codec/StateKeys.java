@@ -1,5 +1,6 @@
 package org.tallystick.codec;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Optional;
 import org.tallystick.crypto.Sha256;
@@ -11,16 +12,29 @@ import org.tallystick.model.Hash;
 /**
  * The ledger's own state keys, and the hash of a key in the state trie. A key belongs to a namespace: a contract's name, or
  * the empty one of the ledger itself.
+ *
+ * <p>The keys of a contract begin with the same bits in the trie, and so form a subtree of their own. A proof shows hashes of
+ * the rows around its key; in this way those are never rows of another contract.
  */
 public final class StateKeys {
     /** The ledger's own name space, which no contract can have. */
     public static final String LEDGER = "";
 
+    /** How many bits at the start of a hashed key are the number of its subtree. */
+    public static final int SUBTREE_BITS = Integer.SIZE;
+
+    private static final int SALT = 'b';
+    private static final int SALT_KEY_SIZE = 1 + Integer.BYTES;
+    private static final int FNV_OFFSET_BASIS = 0x811C9DC5;
+    private static final int FNV_PRIME = 0x01000193;
     private static final byte[] TAG = Bytes.utf8("tallystick/state").toArray();
 
     private StateKeys() {}
 
-    /** The hashed key: SHA-256 of the ASCII text {@code tallystick/state}, one byte length of the space, space, key. */
+    /**
+     * The hashed key: SHA-256 of the ASCII text {@code tallystick/state}, one byte length of the space, space and key, with
+     * the number of the key's subtree in place of the first four bytes.
+     */
     public static Hash hash(String space, Bytes key) {
         return new Hasher().hash(space, key);
     }
@@ -28,6 +42,7 @@ public final class StateKeys {
     /** Hashes keys one after another with one digest. For one thread. */
     public static final class Hasher {
         private final MessageDigest digest = Sha256.digest();
+        private final byte[] output = new byte[Hash.SIZE];
         private String space = LEDGER;
         private Bytes name = Bytes.EMPTY;
 
@@ -41,8 +56,41 @@ public final class StateKeys {
             digest.update((byte) name.size());
             name.updateDigest(digest);
             key.updateDigest(digest);
-            return Hash.of(digest.digest());
+            Sha256.finish(digest, output, 0);
+            int subtree = keySpace.isEmpty() ? subtreeOfLedgerKey(key) : fnv1a(name);
+            ByteBuffer.wrap(output).putInt(subtree);
+            return Hash.of(output, 0);
         }
+    }
+
+    /** Each kind of the ledger's own keys has a subtree; a salt stands in the one that it names. */
+    private static int subtreeOfLedgerKey(Bytes key) {
+        if (key.size() == SALT_KEY_SIZE && key.get(0) == SALT) {
+            return ByteBuffer.wrap(key.toArray()).getInt(1);
+        }
+        return key.size() == 0 ? 0 : key.get(0) & 0xFF;
+    }
+
+    /** FNV-1a of 32 bits. It need only keep apart the few names that the governors have approved. */
+    private static int fnv1a(Bytes name) {
+        int hash = FNV_OFFSET_BASIS;
+        for (int i = 0; i < name.size(); i++) {
+            hash = (hash ^ (name.get(i) & 0xFF)) * FNV_PRIME;
+        }
+        return hash;
+    }
+
+    /** The number of the subtree in which a hashed key stands. */
+    public static int subtreeOf(Hash hashedKey) {
+        return (int) (hashedKey.word(0) >>> (Long.SIZE - SUBTREE_BITS));
+    }
+
+    /** The ledger's own key of the salt of a subtree: bytes that only those who read the blocks can know. */
+    public static Bytes salt(int subtree) {
+        return Bytes.wrap(ByteBuffer.allocate(SALT_KEY_SIZE)
+                .put((byte) SALT)
+                .putInt(subtree)
+                .array());
     }
 
     /** The ledger's own key of a contract's schema in force, which is JSON. */

@@ -12,11 +12,22 @@ import java.util.Objects;
  * @param outcome how it ended
  * @param resourcesUsed resource units used, never negative
  * @param events what the contract announced, in order, at most {@link #MAX_EVENTS}; empty unless it succeeded
+ * @param salt {@link #SALT_SIZE} bytes derived from the signed transaction. With them no hash in a header or a proof lets a
+ *     stranger test a guess of what the transaction was
  */
 public record Receipt(
-        Hash transactionId, long height, int index, Outcome outcome, long resourcesUsed, List<ContractEvent> events) {
+        Hash transactionId,
+        long height,
+        int index,
+        Outcome outcome,
+        long resourcesUsed,
+        List<ContractEvent> events,
+        Bytes salt) {
     /** The most events of one transaction. */
     public static final int MAX_EVENTS = 64;
+
+    /** The bytes of a salt. */
+    public static final int SALT_SIZE = 16;
 
     public Receipt {
         Objects.requireNonNull(transactionId, "transactionId");
@@ -24,6 +35,9 @@ public record Receipt(
         events = List.copyOf(events);
         if (height < 0 || index < 0 || resourcesUsed < 0 || events.size() > MAX_EVENTS) {
             throw new IllegalArgumentException("a receipt's numbers are out of bounds");
+        }
+        if (salt.size() != SALT_SIZE) {
+            throw new IllegalArgumentException("a receipt's salt has " + SALT_SIZE + " bytes, not " + salt.size());
         }
         if (!events.isEmpty() && !(outcome instanceof Outcome.Succeeded)) {
             throw new IllegalArgumentException("a transaction that did not succeed has no events");

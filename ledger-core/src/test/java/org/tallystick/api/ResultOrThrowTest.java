@@ -20,7 +20,8 @@ class ResultOrThrowTest {
     private static final BlockRef BLOCK = new BlockRef(3, Hash.ZERO, Hash.ZERO, Instant.EPOCH);
 
     private static SubmitResult ended(Outcome outcome) {
-        return new SubmitResult.Final(new Receipt(Hash.ZERO, 1, 0, outcome, 1, List.of()));
+        return new SubmitResult.Final(
+                new Receipt(Hash.ZERO, 1, 0, outcome, 1, List.of(), Bytes.wrap(new byte[Receipt.SALT_SIZE])));
     }
 
     @Test

@@ -148,6 +148,7 @@ class GoldenFormatsTest {
         Hash id = Hash.of(actual.get("transaction.id").toArray());
         Bytes moved = Bytes.fromHex(asset.toHex() + accountB + accountA + "00000000000000fa");
         Bytes refused = Bytes.fromHex("0000000000000003" + "00000000000000fa");
+        Bytes salt = Bytes.fromHex("5a".repeat(Receipt.SALT_SIZE));
         List<Receipt> all = List.of(
                 new Receipt(
                         id,
@@ -155,18 +156,26 @@ class GoldenFormatsTest {
                         0,
                         new Outcome.Succeeded(asset.toBytes()),
                         120,
-                        List.of(new ContractEvent(TokenContract.ID, "Transferred", moved))),
+                        List.of(new ContractEvent(TokenContract.ID, "Transferred", moved)),
+                        salt),
                 new Receipt(
-                        id, 7, 1, new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused), 80, List.of()),
-                new Receipt(id, 7, 2, new Outcome.Failed(Outcome.Cause.EXCEPTION), 5, List.of()),
-                new Receipt(id, 7, 3, new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES), 10_000, List.of()),
-                new Receipt(id, 7, 4, new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT), 0, List.of()));
+                        id,
+                        7,
+                        1,
+                        new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused),
+                        80,
+                        List.of(),
+                        salt),
+                new Receipt(id, 7, 2, new Outcome.Failed(Outcome.Cause.EXCEPTION), 5, List.of(), salt),
+                new Receipt(id, 7, 3, new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES), 10_000, List.of(), salt),
+                new Receipt(id, 7, 4, new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT), 0, List.of(), salt));
         List<String> names = List.of("succeeded", "reverted", "exception", "out-of-resources", "unknown-contract");
         for (int i = 0; i < all.size(); i++) {
             actual.put("receipt." + names.get(i), ReceiptCodec.encode(all.get(i)));
         }
         Outcome inBatch = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2));
-        actual.put("receipt.reverted-in-batch", ReceiptCodec.encode(new Receipt(id, 7, 0, inBatch, 80, List.of())));
+        actual.put(
+                "receipt.reverted-in-batch", ReceiptCodec.encode(new Receipt(id, 7, 0, inBatch, 80, List.of(), salt)));
         actual.put("receipts", EncodedReceipts.of(all).bytes());
         actual.put("receipts.root", ReceiptCodec.receiptRoot(all).toBytes());
     }

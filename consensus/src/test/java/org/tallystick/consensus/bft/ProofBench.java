@@ -108,7 +108,8 @@ final class ProofBench {
                     i,
                     new Outcome.Reverted(TokenContract.ID, "no-funds", Bytes.utf8("te weinig: " + i)),
                     7,
-                    List.of()));
+                    List.of(),
+                    Bytes.wrap(new byte[Receipt.SALT_SIZE])));
         }
         firstReceipts.addAll(receipts);
         return new BlockHeader(

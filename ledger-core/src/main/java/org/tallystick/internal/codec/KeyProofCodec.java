@@ -1,5 +1,7 @@
 package org.tallystick.internal.codec;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -7,10 +9,14 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 
-/** The canonical encoding of proofs of a state key. */
+/**
+ * The canonical encoding of proofs of a state key. The way down to the subtree of a contract passes many empty subtrees, so a
+ * bitmap says which siblings follow; the others are {@link Hash#ZERO}.
+ */
 public final class KeyProofCodec {
     /** The most bytes of an encoded proof. */
-    public static final int MAX_BYTES = 1 + 2 + (KeyProof.MAX_SIBLINGS + 2) * Hash.SIZE;
+    public static final int MAX_BYTES =
+            1 + 2 + KeyProof.MAX_SIBLINGS / Byte.SIZE + (KeyProof.MAX_SIBLINGS + 2) * Hash.SIZE;
 
     private static final int NOTHING = 0;
     private static final int FOUND = 1;
@@ -26,7 +32,8 @@ public final class KeyProofCodec {
             out.u8(proof.end() instanceof KeyProof.Found ? FOUND : NOTHING);
         }
         out.u16(proof.siblings().size());
-        proof.siblings().forEach(out::hash);
+        out.raw(bitmapOf(proof.siblings()));
+        proof.siblings().stream().filter(sibling -> !sibling.equals(Hash.ZERO)).forEach(out::hash);
         return out.toBytes();
     }
 
@@ -51,6 +58,32 @@ public final class KeyProofCodec {
             throw new MalformedException(
                     "a key proof has at most " + KeyProof.MAX_SIBLINGS + " siblings, not " + count);
         }
-        return new KeyProof(end, in.list(count, reader -> reader.hash("sibling")));
+        Bytes bitmap = in.raw("bitmap of siblings", bitmapSize(count));
+        List<Hash> siblings = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            siblings.add((bitmap.get(i / Byte.SIZE) & maskOf(i)) == 0 ? Hash.ZERO : in.hash("sibling"));
+        }
+        if (!bitmap.equals(bitmapOf(siblings))) {
+            throw new MalformedException("the bitmap of a key proof marks an empty sibling, or one beyond the last");
+        }
+        return new KeyProof(end, siblings);
+    }
+
+    private static Bytes bitmapOf(List<Hash> siblings) {
+        byte[] bitmap = new byte[bitmapSize(siblings.size())];
+        for (int i = 0; i < siblings.size(); i++) {
+            if (!siblings.get(i).equals(Hash.ZERO)) {
+                bitmap[i / Byte.SIZE] |= (byte) maskOf(i);
+            }
+        }
+        return Bytes.wrap(bitmap);
+    }
+
+    private static int bitmapSize(int siblings) {
+        return (siblings + Byte.SIZE - 1) / Byte.SIZE;
+    }
+
+    private static int maskOf(int sibling) {
+        return 0x80 >>> (sibling % Byte.SIZE);
     }
 }

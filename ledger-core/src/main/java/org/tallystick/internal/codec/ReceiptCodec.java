@@ -22,7 +22,7 @@ public final class ReceiptCodec {
     public static final int MAX_RECEIPTS = 100_000;
 
     /** What a receipt of a transfer takes, about. */
-    static final int EXPECTED = 256;
+    static final int EXPECTED = 272;
 
     private static final int VERSION = 1;
     private static final int SUCCEEDED = 1;
@@ -44,6 +44,7 @@ public final class ReceiptCodec {
         for (ContractEvent event : receipt.events()) {
             out.text(event.contract().name()).text(event.name()).bytes16(event.data());
         }
+        out.raw(receipt.salt());
     }
 
     /** Decodes a receipt that fills the input exactly. */
@@ -97,7 +98,8 @@ public final class ReceiptCodec {
                         reader.u32("index", Integer.MAX_VALUE),
                         readOutcome(reader),
                         reader.u64("resources used"),
-                        readEvents(reader)));
+                        readEvents(reader),
+                        reader.raw("salt", Receipt.SALT_SIZE)));
     }
 
     private static Outcome readOutcome(CanonicalReader in) throws MalformedException {

@@ -72,6 +72,7 @@ public final class Execution {
     private final long timestamp;
     private final StateOverlay block;
     private final List<Receipt> receipts = new ArrayList<>();
+    private final Salts salts = new Salts();
     private StateKeys.Hasher keys = new StateKeys.Hasher();
     private final long blockLimit;
     private final long mostChangedBytes;
@@ -187,7 +188,8 @@ public final class Execution {
         changedBytes += written;
         steps += brake.isPresent() ? brake.get().steps() : 0;
         List<ContractEvent> events = succeeded ? call.events() : List.of();
-        Receipt receipt = new Receipt(transaction.id(), height, receipts.size(), outcome, meter.used(), events);
+        Receipt receipt = new Receipt(
+                transaction.id(), height, receipts.size(), outcome, meter.used(), events, salts.ofReceipt(transaction));
         receipts.add(receipt);
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, meter.usedOfBlock());
@@ -326,6 +328,9 @@ public final class Execution {
     }
 
     public BlockState.Executed finish() {
+        if (!receipts.isEmpty()) {
+            salts.addToSubtrees(block, receipts.get(receipts.size() - 1), keys);
+        }
         ReleaseActivation.apply(parent, block);
         Map<HashedKey, Optional<Bytes>> changes = ascending(block.changes());
         return new BlockState.Executed(

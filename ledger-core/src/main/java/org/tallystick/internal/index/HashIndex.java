@@ -100,7 +100,7 @@ public final class HashIndex {
 
     /** Where in the table a hash should be, from 0 to four times the room at most. */
     int home(Hash hash) {
-        return (int) ((hash.word(0) * multiplier) >>> (Long.numberOfLeadingZeros(table.length) + 1));
+        return (int) (((hash.word(0) ^ hash.word(1)) * multiplier) >>> (Long.numberOfLeadingZeros(table.length) + 1));
     }
 
     private int after(int slot) {

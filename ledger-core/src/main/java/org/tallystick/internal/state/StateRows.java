@@ -1,9 +1,11 @@
 package org.tallystick.internal.state;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Objects;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -17,8 +19,8 @@ import org.tallystick.spi.storage.WriteBatch;
  * {@value #MAX_CONCURRENT} bytes is in {@link ColumnFamily#LARGE_VALUES}, and the row has only the hash of the value, so
  * that the neighbours of a large value, which are read with it, are read without it.
  *
- * <p>A change of a small value need not know whether it was large before: for each beginning of a key it is kept in memory
- * whether any large value has it, and if so the store is asked. Changes come from one thread, which commits them before it
+ * <p>A change of a small value need not know whether it was large before: for each beginning of a key within its subtree it is
+ * kept in memory whether any large value has it, and if so the store is asked. Changes come from one thread, which commits them before it
  * brings others, and none has a key twice.
  */
 public final class StateRows {
@@ -29,6 +31,9 @@ public final class StateRows {
     private static final int LOOKS = 8;
 
     private static final int BEGINNING_BITS = 12;
+
+    /** How many bits of the first word of a key follow its beginning. */
+    private static final int BITS_AFTER_BEGINNING = Long.SIZE - StateKeys.SUBTREE_BITS - BEGINNING_BITS;
 
     /** What no record begins with, as the name of a name space is not that long. */
     private static final byte ELSEWHERE = (byte) 0xFF;
@@ -41,7 +46,7 @@ public final class StateRows {
         this.store = store;
     }
 
-    /** Of a store as it is; looks for one large value for each beginning of a key at most. */
+    /** Of a store as it is; looks for at most one large value for each beginning of a key in each subtree. */
     public static StateRows of(StoreReader store) {
         StateRows rows = new StateRows(store);
         byte[] from = {};
@@ -55,17 +60,20 @@ public final class StateRows {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT, "a large value has a key of " + found[0].length + " bytes");
             }
-            from = found[0] == null ? null : rows.note(found[0]);
+            from = found[0] == null ? null : rows.note(Hash.of(found[0]));
         }
         return rows;
     }
 
     /** Notes a large value; returns where the next beginning is, or null after the last. */
-    private byte[] note(byte[] key) {
-        int beginning = ((key[0] & 0xFF) << 4) | ((key[1] & 0xFF) >>> 4);
-        large[beginning] = true;
-        int next = beginning + 1;
-        return next == large.length ? null : new byte[] {(byte) (next >>> 4), (byte) (next << 4)};
+    private byte[] note(Hash key) {
+        large[beginningOf(key)] = true;
+        long next = ((key.word(0) >>> BITS_AFTER_BEGINNING) + 1) << BITS_AFTER_BEGINNING;
+        return next == 0 ? null : ByteBuffer.allocate(Long.BYTES).putLong(next).array();
+    }
+
+    private static int beginningOf(Hash key) {
+        return (int) (key.word(0) >>> BITS_AFTER_BEGINNING) & ((1 << BEGINNING_BITS) - 1);
     }
 
     /** Sets a key to a record of it, or removes it with null. */
@@ -73,13 +81,12 @@ public final class StateRows {
         byte[] row = key.toArray();
         boolean beside = record == null || record.length - StateRecords.valueAt(record) <= MAX_CONCURRENT;
         if (!beside) {
-            note(row);
+            note(key);
             batch.put(ColumnFamily.LARGE_VALUES, row, record);
             batch.put(ColumnFamily.STATE, row, elsewhere(record));
             return;
         }
-        if (large[(int) (key.word(0) >>> (Long.SIZE - BEGINNING_BITS))]
-                && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
+        if (large[beginningOf(key)] && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
             batch.delete(ColumnFamily.LARGE_VALUES, row);
         }
         if (record == null) {

@@ -53,8 +53,8 @@ final class SnapshotDownloader {
     /** Peers asked at a time: a bound on the memory that answers take, including the largest that attackers may send. */
     private static final int MAX_ASKED = 4;
 
-    /** What is asked for: the subtree at a place, whose hash is known. */
-    private record Wanted(TriePrefix place, Hash hash) {}
+    /** What is asked for: the subtree at a place, whose hash is known, and the share of the state that it counts for. */
+    private record Wanted(TriePrefix place, Hash hash, double share) {}
 
     private static final class Server {
         private Hash block; // whose state it serves; null when it has not said
@@ -184,7 +184,7 @@ final class SnapshotDownloader {
                 chosen.header().height(),
                 rank(chosen));
         progress = new SnapshotProgress(chosen.header().height(), 0, 0);
-        want(new Wanted(TriePrefix.TOP, chosen.header().stateRoot()));
+        want(new Wanted(TriePrefix.TOP, chosen.header().stateRoot(), 1));
         checkComplete();
     }
 
@@ -201,23 +201,21 @@ final class SnapshotDownloader {
     /** Puts something on the list, unless it is here from before. */
     private void want(Wanted wanted) {
         if (wanted.hash().equals(Hash.ZERO)) {
-            arrived(wanted.place(), 0);
+            arrived(wanted, 0);
             return;
         }
         Optional<Integer> here = stage.has(wanted.place(), wanted.hash());
         if (here.isPresent()) {
             done.add(wanted.place());
-            arrived(wanted.place(), here.get());
+            arrived(wanted, here.get());
         } else {
             stack.push(wanted);
         }
     }
 
-    private void arrived(TriePrefix place, long bytes) {
+    private void arrived(Wanted part, long bytes) {
         progress = new SnapshotProgress(
-                progress.height(),
-                Math.min(1, progress.share() + Math.scalb(1.0, -place.depth())),
-                progress.bytes() + bytes);
+                progress.height(), Math.min(1, progress.share() + part.share()), progress.bytes() + bytes);
     }
 
     private void assign() {
@@ -375,7 +373,18 @@ final class SnapshotDownloader {
         if (!outline.hash().equals(wanted.hash()) || outline instanceof PartialSubtree.End) {
             throw new MalformedException("an outline of something else");
         }
-        outline.ends(wanted.place(), (place, hash) -> want(new Wanted(place, hash)));
+        wantEnds(outline, wanted.place(), wanted.share());
+    }
+
+    /** The halves of a branch count alike, unless one is empty. An outline tells no sizes, so this is an estimate. */
+    private void wantEnds(PartialSubtree outline, TriePrefix place, double share) {
+        if (outline instanceof PartialSubtree.Fork fork) {
+            double ofZeros = fork.zeros().isEmpty() ? 0 : fork.ones().isEmpty() ? share : share / 2;
+            wantEnds(fork.zeros(), place.half(0), ofZeros);
+            wantEnds(fork.ones(), place.half(1), share - ofZeros);
+        } else {
+            want(new Wanted(place, outline.hash(), share));
+        }
     }
 
     private void records(Wanted wanted, List<byte[]> records) throws MalformedException {
@@ -385,9 +394,7 @@ final class SnapshotDownloader {
         }
         stage.put(wanted.place(), wanted.hash(), chunk);
         done.add(wanted.place());
-        arrived(
-                wanted.place(),
-                records.stream().mapToLong(record -> record.length).sum());
+        arrived(wanted, records.stream().mapToLong(record -> record.length).sum());
     }
 
     private void checkComplete() {

@@ -6,9 +6,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.tallystick.model.Hash;
@@ -50,9 +48,6 @@ public final class BucketTrie implements StateTree {
         }
     };
 
-    /** From this many changes on, the two halves of the trie are updated in parallel. */
-    private static final int WORTH_HALVING = 256;
-
     private final StoreReader store;
     private final BucketCache cache;
     private final TrieWork work;
@@ -83,8 +78,8 @@ public final class BucketTrie implements StateTree {
     }
 
     /**
-     * {@link #open(StoreReader, long)}, with a helper that may update one half of the trie while the caller updates the
-     * other; what the helper has not begun by then the caller does, so it may be late or drop it.
+     * {@link #open(StoreReader, long)}, with a helper that may update one part of the trie while the caller updates
+     * another; what the helper has not begun by then the caller does, so it may be late or drop it.
      */
     public static BucketTrie open(StoreReader store, long cacheBytes, Executor helper) {
         Subtree top = TrieStore.load(store, new TrieHasher());
@@ -118,64 +113,10 @@ public final class BucketTrie implements StateTree {
 
     @Override
     public BucketTrie with(List<Change> next) {
-        TrieChanges ascending = new TrieChanges(next);
-        Subtree changed =
-                next.size() >= WORTH_HALVING && helper != ALONE && top.node() instanceof TrieNode.Branch branch
-                        ? inHalves(branch, ascending)
-                        : whole(ascending);
-        return new BucketTrie(store, cache, work, helper, changed, this);
-    }
-
-    private Subtree whole(TrieChanges next) {
-        TrieUpdate update = new TrieUpdate(store, next, new TriePath(), work);
-        Subtree changed = update.run(top, 0, next.size());
+        SharedTrieUpdate update = new SharedTrieUpdate(store, new TrieChanges(next), work, helper);
+        Subtree changed = helper == ALONE ? update.runAlone(top) : update.run(top);
         update.touched().forEach(this::keep);
-        return changed;
-    }
-
-    private Subtree inHalves(TrieNode.Branch branch, TrieChanges next) {
-        int split = next.split(0, 0, next.size());
-        TrieUpdate left = half(next, 0);
-        TrieUpdate right = half(next, 1);
-        FutureTask<Subtree> other = new FutureTask<>(() -> left.run(branch.half(0), 0, split));
-        helper.execute(other);
-        Subtree ones = right.run(branch.half(1), split, next.size());
-        other.run(); // unless it has been begun
-        Subtree zeros = outcome(other);
-        if (!(zeros.node() instanceof TrieNode.Branch) || !(ones.node() instanceof TrieNode.Branch)) {
-            return whole(next); // the halves may have to be joined
-        }
-        left.touched().forEach(this::keep);
-        right.touched().forEach(this::keep);
-        return new Subtree(new TrieNode.Branch(zeros, ones), new TrieHasher().branch(zeros.hash(), ones.hash()));
-    }
-
-    private TrieUpdate half(TrieChanges next, int bit) {
-        TriePath path = new TriePath();
-        path.down(bit);
-        return new TrieUpdate(store, next, path, work);
-    }
-
-    private static Subtree outcome(FutureTask<Subtree> task) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    interrupted = true; // it ends soon; who interrupts finds the flag set
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof RuntimeException cause) {
-                        throw cause;
-                    }
-                    throw new IllegalStateException("a half of the state could not be changed", e.getCause());
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return new BucketTrie(store, cache, work, helper, changed, this);
     }
 
     /** Keeps what was read: the next block may have it changed again, or this one may be executed again. */

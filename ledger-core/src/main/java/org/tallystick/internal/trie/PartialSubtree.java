@@ -1,6 +1,5 @@
 package org.tallystick.internal.trie;
 
-import java.util.function.BiConsumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -60,13 +59,8 @@ public sealed interface PartialSubtree {
         return new Fork(read(in, levels - 1), read(in, levels - 1));
     }
 
-    /** Visits the ends that have keys, with their places, in ascending order. */
-    default void ends(TriePrefix place, BiConsumer<TriePrefix, Hash> visitor) {
-        if (this instanceof Fork fork) {
-            fork.zeros().ends(place.half(0), visitor);
-            fork.ones().ends(place.half(1), visitor);
-        } else if (!hash().equals(Hash.ZERO)) {
-            visitor.accept(place, hash());
-        }
+    /** Whether the subtree has no keys. */
+    default boolean isEmpty() {
+        return this instanceof End && hash().equals(Hash.ZERO);
     }
 }

@@ -19,6 +19,15 @@ final class TriePath {
         depth++;
     }
 
+    /** A path of its own that leads one bit further. */
+    TriePath half(int bit) {
+        TriePath half = new TriePath();
+        System.arraycopy(bits, 0, half.bits, 0, bits.length);
+        half.depth = depth;
+        half.down(bit);
+        return half;
+    }
+
     void up() {
         depth--;
         bits[depth >>> 3] &= (byte) ~(0x80 >>> (depth & 7));

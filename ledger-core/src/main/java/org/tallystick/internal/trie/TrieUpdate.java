@@ -48,6 +48,13 @@ final class TrieUpdate {
         return changed;
     }
 
+    /** The subtree whose two halves other updates have made. */
+    Subtree join(Subtree zeros, Subtree ones) {
+        Subtree joined = join(zeros, ones, 0);
+        work.add(hasher, 0, 0);
+        return joined;
+    }
+
     /** The buckets that were changed, with what was read of them. */
     List<TrieStore.Wanted> touched() {
         return touched;

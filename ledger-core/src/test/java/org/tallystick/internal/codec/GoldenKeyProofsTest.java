@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.KeyProofs;
 import org.tallystick.internal.execution.Execution;
@@ -18,6 +19,7 @@ import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 
@@ -44,7 +46,7 @@ class GoldenKeyProofsTest {
                     .map(line -> line.split(" = ", 2))
                     .forEach(parts -> expected.put(parts[0], Bytes.fromHex(parts[1])));
         }
-        assertThat(expected).hasSize(1 + ALL);
+        assertThat(expected).hasSize(4 + ALL);
     }
 
     @Test
@@ -54,8 +56,16 @@ class GoldenKeyProofsTest {
         for (int i = 0; i < PRESENT; i++) {
             content.put(key(i), Optional.of(value(i)));
         }
+        Bytes saltKey = StateKeys.salt(StateKeys.subtreeOf(key(0).hash()));
+        HashedKey salt = HashedKey.of(new StateKey(StateKeys.LEDGER, saltKey));
+        HashedKey schema = HashedKey.of(new StateKey(StateKeys.LEDGER, StateKeys.schema(new ContractId("token"))));
+        content.put(salt, Optional.of(Bytes.utf8("salt")));
+        content.put(schema, Optional.of(Bytes.utf8("schema")));
         StateTree tree = BucketTrie.inMemory().with(Execution.treeChanges(content));
         assertThat(tree.root().toBytes()).isEqualTo(expected.get("root"));
+        assertThat(saltKey).isEqualTo(expected.get("salt.key"));
+        assertThat(KeyProofCodec.encode(tree.prove(salt.hash(), null))).isEqualTo(expected.get("salt"));
+        assertThat(KeyProofCodec.encode(tree.prove(schema.hash(), null))).isEqualTo(expected.get("schema"));
         for (int i = 0; i < ALL; i++) {
             Hash key = key(i).hash();
             KeyProof proof = tree.prove(key, null);

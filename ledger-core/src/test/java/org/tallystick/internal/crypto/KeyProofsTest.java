@@ -93,6 +93,14 @@ class KeyProofsTest {
     }
 
     @Test
+    void anEmptySiblingHasOneForm() throws MalformedException {
+        assertThat(KeyProofCodec.decode(Bytes.fromHex("00000100")).siblings()).containsExactly(Hash.ZERO);
+        for (String other : List.of("00000180" + Hash.ZERO.toHex(), "00000140")) {
+            assertThatThrownBy(() -> KeyProofCodec.decode(Bytes.fromHex(other))).hasMessageContaining("bitmap");
+        }
+    }
+
+    @Test
     void tooManySiblingsAreRefused() {
         Bytes encoded = KeyProofCodec.encode(new KeyProof(new KeyProof.Nothing(), List.of()));
         byte[] claim = encoded.toArray();

@@ -90,8 +90,14 @@ class SigningAccountClientTest {
     }
 
     private static SubmitResult ended(Transaction body) {
-        return new SubmitResult.Final(
-                new Receipt(TransactionCodec.id(body), 1, 0, new Outcome.Succeeded(Bytes.EMPTY), 1, List.of()));
+        return new SubmitResult.Final(new Receipt(
+                TransactionCodec.id(body),
+                1,
+                0,
+                new Outcome.Succeeded(Bytes.EMPTY),
+                1,
+                List.of(),
+                Bytes.wrap(new byte[Receipt.SALT_SIZE])));
     }
 
     private SubmitResult dropped(Transaction body) {

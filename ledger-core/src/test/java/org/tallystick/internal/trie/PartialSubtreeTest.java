@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRecords;
@@ -19,6 +21,20 @@ import org.tallystick.testkit.CanonicalForm;
 
 class PartialSubtreeTest {
     private static final Random RANDOM = new Random(3);
+
+    /** The subtree of the contract whose rows the tests use. */
+    private static final TriePrefix TOKEN = new TriePrefix(
+            Hash.ofWords((long) StateKeys.subtreeOf(StateKeys.hash("token", Bytes.EMPTY)) << Integer.SIZE, 0, 0, 0),
+            StateKeys.SUBTREE_BITS);
+
+    private static void visitEnds(PartialSubtree outline, TriePrefix place, BiConsumer<TriePrefix, Hash> visitor) {
+        if (outline instanceof PartialSubtree.Fork fork) {
+            visitEnds(fork.zeros(), place.half(0), visitor);
+            visitEnds(fork.ones(), place.half(1), visitor);
+        } else if (!outline.isEmpty()) {
+            visitor.accept(place, outline.hash());
+        }
+    }
 
     private static Hash random() {
         byte[] bytes = new byte[32];
@@ -53,11 +69,12 @@ class PartialSubtreeTest {
         for (StateTree tree :
                 List.of(BucketTrie.inMemory().with(all.changes()), BinaryTrie.EMPTY.with(all.changes()))) {
             assertThat(all.hash(0)).isEqualTo(tree.root());
-            PartialSubtree outline = tree.outline(TriePrefix.TOP, 4).orElseThrow();
-            assertThat(outline.hash()).isEqualTo(tree.root());
+            assertThat(tree.outline(TriePrefix.TOP, 4).orElseThrow().hash()).isEqualTo(tree.root());
+            PartialSubtree outline = tree.outline(TOKEN, 4).orElseThrow();
+            assertThat(outline.hash()).isEqualTo(all.hash(TOKEN.depth()));
             assertThat(PartialSubtree.decode(outline.encode())).isEqualTo(outline);
             List<TriePrefix> places = new ArrayList<>();
-            outline.ends(TriePrefix.TOP, (place, hash) -> {
+            visitEnds(outline, TOKEN, (place, hash) -> {
                 places.add(place);
                 try {
                     assertThat(StateChunk.of(place, records(new TreeSet<>(), place))
@@ -69,7 +86,7 @@ class PartialSubtreeTest {
                 tree.outline(place, 3)
                         .ifPresent(below -> assertThat(below.hash()).isEqualTo(hash));
             });
-            assertThat(places).hasSize(16).allMatch(place -> place.depth() == 4);
+            assertThat(places).hasSize(16).allMatch(place -> place.depth() == TOKEN.depth() + 4);
         }
     }
 
@@ -93,10 +110,8 @@ class PartialSubtreeTest {
     @Test
     void outlineFormIsCanonicalAndBounded() throws MalformedException {
         StateChunk all = StateChunk.of(TriePrefix.TOP, records(new TreeSet<>(), TriePrefix.TOP));
-        PartialSubtree outline = BucketTrie.inMemory()
-                .with(all.changes())
-                .outline(TriePrefix.TOP, 3)
-                .orElseThrow();
+        PartialSubtree outline =
+                BucketTrie.inMemory().with(all.changes()).outline(TOKEN, 3).orElseThrow();
         new CanonicalForm<>(PartialSubtree::encode, PartialSubtree::decode).check(outline, RANDOM);
         PartialSubtree deep = new PartialSubtree.End(Sha256.hash(Bytes.EMPTY));
         for (int i = 0; i <= PartialSubtree.MAX_LEVELS; i++) {
@@ -109,7 +124,7 @@ class PartialSubtreeTest {
     @Test
     void recordsOutOfPlaceOrOrderAreRefused() {
         List<byte[]> records = records(new TreeSet<>(), TriePrefix.TOP);
-        assertThatThrownBy(() -> StateChunk.of(TriePrefix.TOP.half(0), records)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> StateChunk.of(TOKEN.half(0), records)).isInstanceOf(MalformedException.class);
         List<byte[]> twice = List.of(records.get(0), records.get(0));
         assertThatThrownBy(() -> StateChunk.of(TriePrefix.TOP, twice)).isInstanceOf(MalformedException.class);
     }

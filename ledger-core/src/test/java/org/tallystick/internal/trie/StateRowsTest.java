@@ -33,7 +33,7 @@ class StateRowsTest {
     }
 
     private static HashedKey key(int number) {
-        return HashedKey.of(new StateKey("test", Bytes.utf8("key" + number)));
+        return HashedKey.of(new StateKey("test" + number % 3, Bytes.utf8("key" + number)));
     }
 
     private static Bytes value(int size, int seed) {

@@ -206,13 +206,15 @@ public final class Generators {
     public Receipt receipt() {
         Outcome outcome = outcome();
         int maxEvents = random.nextInt(16) == 0 ? Receipt.MAX_EVENTS : 3;
+        Hash id = hash();
         return new Receipt(
-                hash(),
+                id,
                 between(0, Long.MAX_VALUE),
                 between(0, Integer.MAX_VALUE),
                 outcome,
                 between(0, Long.MAX_VALUE),
-                outcome instanceof Outcome.Succeeded ? list(maxEvents, this::event) : List.of());
+                outcome instanceof Outcome.Succeeded ? list(maxEvents, this::event) : List.of(),
+                id.toBytes().slice(0, Receipt.SALT_SIZE));
     }
 
     /** A block header. */

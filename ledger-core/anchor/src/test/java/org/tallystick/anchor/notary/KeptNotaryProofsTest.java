@@ -16,7 +16,10 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Owners keep proofs for decades. These were written in the run of {@code NotaryCommandsIT}, and must never be renewed. */
+/**
+ * Owners keep proofs for decades. These were written in a run of {@code NotaryCommandsIT}. From the first release on they must
+ * never be renewed.
+ */
 class KeptNotaryProofsTest {
     private static final Path KEPT = Path.of("src/test/resources/notary");
 

@@ -33,6 +33,13 @@ const MAX_CLAIMS = 1_000;
 const MAX_PATH_LENGTH = 64;
 const KEY_BITS = 8 * HASH_SIZE;
 const RECEIPT_VERSION = 1;
+const RECEIPT_SALT_SIZE = 16;
+
+/** The constants of the hash function FNV-1a of 32 bits. */
+const FNV = { basis: 0x811c9dc5, prime: 0x01000193 };
+
+/** The key of the salt of a subtree: the letter b, and the subtree's number. */
+const SALT_KEY = { kind: 0x62, size: 5 };
 
 /** The first byte of what is hashed for a node of a Merkle tree or of the state trie. */
 const NodeKind = { LEAF: 0, INNER: 1 };
@@ -112,8 +119,47 @@ export async function checkIncluded(input, entry, place) {
 function readKeyProof(input) {
   const end = input.uint(U8, PathEnd.OTHER_LEAF);
   const otherLeaf = end === PathEnd.OTHER_LEAF ? { keyHash: input.hash(), valueHash: input.hash() } : null;
-  const siblings = input.list(U16, () => input.hash(), KEY_BITS);
-  return { end, otherLeaf, siblings };
+  return { end, otherLeaf, siblings: readSiblings(input) };
+}
+
+/**
+ * Reads the siblings of a key proof. A bitmap says which of them follow; the others are empty subtrees.
+ * @param {ByteReader} input
+ */
+function readSiblings(input) {
+  const count = input.uint(U16, KEY_BITS);
+  const bitmapBytes = Array.from({ length: Math.ceil(count / 8) }, () => input.uint(U8));
+  const follows = [...bitmapBytes.map((byte) => byte.toString(2).padStart(8, '0')).join('')].map((bit) => bit === '1');
+  const siblings = follows.slice(0, count).map((isThere) => (isThere ? input.hash() : ZERO_HASH));
+  const isCanonical = follows.every((isThere, index) => !isThere || (siblings[index] ?? ZERO_HASH) !== ZERO_HASH);
+  checkProven(isCanonical, 'a bitmap marks an empty sibling, or one beyond the last');
+  return siblings;
+}
+
+/**
+ * The subtree of the state trie in which a key stands: one for each contract, and for each kind of the ledger's own keys.
+ * @param {string} space
+ * @param {Uint8Array} key
+ * @returns {string} its number, as eight hexadecimal digits
+ */
+function subtreeOf(space, key) {
+  if (space === '' && key.length === SALT_KEY.size && key[0] === SALT_KEY.kind) {
+    return toHex(key.subarray(1));
+  }
+  const number =
+    space === '' ? (key[0] ?? 0) : utf8(space).reduce((hash, byte) => Math.imul(hash ^ byte, FNV.prime), FNV.basis);
+  return (number >>> 0).toString(16).padStart(8, '0');
+}
+
+/**
+ * The place of a key in the state trie.
+ * @param {string} space
+ * @param {Uint8Array} key
+ */
+async function hashedKey(space, key) {
+  const subtree = subtreeOf(space, key);
+  const hash = await sha256(tag('state'), sized(U8, utf8(space)), key);
+  return subtree + hash.slice(subtree.length);
 }
 
 /**
@@ -157,7 +203,7 @@ async function endOfPath(keyHash, value, { end, otherLeaf, siblings }) {
  */
 export async function stateRoot(space, key, value, proofBytes) {
   const proof = ByteReader.whole(proofBytes, readKeyProof);
-  const keyHash = await sha256(tag('state'), sized(U8, utf8(space)), key);
+  const keyHash = await hashedKey(space, key);
   const branchesUpwards = [...branchesTo(keyHash, proof.siblings.length)].reverse();
   let hash = await endOfPath(keyHash, value, proof);
   for (const [level, sibling] of proof.siblings.entries()) {
@@ -223,6 +269,7 @@ function readReceipt(input) {
     ...readOutcome(input),
     resources: input.bigUint(U64),
     events: input.list(U8, () => readRecord(input)),
+    salt: toHex(input.raw(RECEIPT_SALT_SIZE)),
   };
 }
 

@@ -1,0 +1,107 @@
+package org.tallystick.internal.trie;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import org.tallystick.spi.storage.StoreReader;
+
+/**
+ * Applies one batch of changes to a trie, and shares a large batch with a helper thread. The changes of a block lie in the
+ * subtrees of a few contracts, so the work is divided at the highest branches that part them about evenly. For one thread.
+ */
+final class SharedTrieUpdate {
+    /** Fewer changes than this are not worth a hand-over. */
+    private static final int MIN_SHARED = 256;
+
+    /** The work is divided at a branch whose smaller half has at least this share of the changes. */
+    private static final double MIN_SHARE = 0.4;
+
+    private final StoreReader store;
+    private final TrieChanges changes;
+    private final TrieWork work;
+    private final Executor helper;
+    private final TriePath path = new TriePath();
+    private final List<TrieUpdate> parts = new ArrayList<>();
+
+    SharedTrieUpdate(StoreReader store, TrieChanges changes, TrieWork work, Executor helper) {
+        this.store = store;
+        this.changes = changes;
+        this.work = work;
+        this.helper = helper;
+    }
+
+    /** The trie after the changes, made without the helper. */
+    Subtree runAlone(Subtree top) {
+        return part(path).run(top, 0, changes.size());
+    }
+
+    /** The trie after the changes. The caller does what the helper has not begun. */
+    Subtree run(Subtree top) {
+        return run(top, 0, changes.size());
+    }
+
+    /** The buckets that were changed, with what was read of them. */
+    List<TrieStore.Wanted> touched() {
+        List<TrieStore.Wanted> touched = new ArrayList<>();
+        parts.forEach(part -> touched.addAll(part.touched()));
+        return touched;
+    }
+
+    private Subtree run(Subtree subtree, int from, int to) {
+        if (from == to) {
+            return subtree;
+        }
+        if (to - from < MIN_SHARED || !(subtree.node() instanceof TrieNode.Branch branch)) {
+            return part(path).run(subtree, from, to);
+        }
+        int split = changes.split(path.depth(), from, to);
+        if (Math.min(split - from, to - split) < MIN_SHARE * (to - from)) {
+            Subtree zeros = runHalf(branch, 0, from, split);
+            Subtree ones = runHalf(branch, 1, split, to);
+            return part(path).join(zeros, ones);
+        }
+        TrieUpdate left = part(path.half(0));
+        FutureTask<Subtree> zeros = new FutureTask<>(() -> left.run(branch.half(0), from, split));
+        helper.execute(zeros);
+        Subtree ones = part(path.half(1)).run(branch.half(1), split, to);
+        zeros.run(); // unless it has been begun
+        return part(path).join(outcome(zeros), ones);
+    }
+
+    private Subtree runHalf(TrieNode.Branch branch, int bit, int from, int to) {
+        path.down(bit);
+        Subtree changed = run(branch.half(bit), from, to);
+        path.up();
+        return changed;
+    }
+
+    private TrieUpdate part(TriePath place) {
+        TrieUpdate part = new TrieUpdate(store, changes, place, work);
+        parts.add(part);
+        return part;
+    }
+
+    private static Subtree outcome(FutureTask<Subtree> task) {
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return task.get();
+                } catch (InterruptedException e) {
+                    interrupted = true; // it ends soon; who interrupts finds the flag set
+                } catch (ExecutionException e) {
+                    if (e.getCause() instanceof RuntimeException cause) {
+                        throw cause;
+                    }
+                    throw new IllegalStateException("a part of the state could not be changed", e.getCause());
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

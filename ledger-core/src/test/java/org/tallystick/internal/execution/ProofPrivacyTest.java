@@ -1,0 +1,134 @@
+package org.tallystick.internal.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.trie.BucketTrie;
+import org.tallystick.internal.trie.StateTree;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.KeyProof;
+import org.tallystick.model.Parameters;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.RawContract;
+
+/** What a stranger learns of one contract from as many proofs about another as they like. */
+class ProofPrivacyTest {
+    private static final ContractId PUBLIC = new ContractId("poll");
+    private static final ContractId PRIVATE = new ContractId("token");
+    private static final int ROWS = 50;
+    private static final int PROOFS = 2_000;
+
+    private static HashedKey key(ContractId contract, int row) {
+        return HashedKey.of(StateKey.of(contract, Bytes.utf8("row " + row)));
+    }
+
+    private static Map<HashedKey, Optional<Bytes>> rows(ContractId contract, int count, String value) {
+        Map<HashedKey, Optional<Bytes>> rows = new HashMap<>();
+        for (int row = 0; row < count; row++) {
+            rows.put(key(contract, row), Optional.of(Bytes.utf8(value)));
+        }
+        return rows;
+    }
+
+    /** All hashes in proofs of rows of the public contract, present and absent, beside some other rows. */
+    private static Set<Hash> shownBeside(Map<HashedKey, Optional<Bytes>> others) {
+        StateTree tree = BucketTrie.inMemory()
+                .with(Execution.treeChanges(rows(PUBLIC, ROWS, "public")))
+                .with(Execution.treeChanges(others));
+        Set<Hash> shown = new HashSet<>();
+        for (int row = 0; row < PROOFS; row++) {
+            KeyProof proof = tree.prove(key(PUBLIC, row).hash(), null);
+            shown.addAll(proof.siblings());
+            if (proof.end() instanceof KeyProof.Other other) {
+                shown.addAll(List.of(other.key(), other.valueHash()));
+            }
+        }
+        return shown;
+    }
+
+    /** The changes of a block in which an account writes the only row of the private contract. */
+    private static Map<HashedKey, Optional<Bytes>> written(int account, Map<HashedKey, Optional<Bytes>> before) {
+        return executed(account, before).changes();
+    }
+
+    private static BlockState.Executed executed(int account, Map<HashedKey, Optional<Bytes>> before) {
+        Execution execution = ExecutionFixture.execution(
+                new RawContract(PRIVATE, (call, context) -> {
+                    context.put(Bytes.utf8("row 0"), Bytes.utf8("7"));
+                    return Bytes.EMPTY;
+                }),
+                Parameters.DEFAULT,
+                key -> before.getOrDefault(key, Optional.empty()).orElse(null),
+                height -> Hash.ZERO,
+                new MockVerifier());
+        EncodedTransaction call = ExecutionFixture.call(account, PRIVATE);
+        assertThat(execution.add(call)).isEmpty();
+        return execution.finish();
+    }
+
+    private static HashedKey saltBeside(HashedKey key) {
+        return HashedKey.of(new StateKey(StateKeys.LEDGER, StateKeys.salt(StateKeys.subtreeOf(key.hash()))));
+    }
+
+    @Test
+    void proofsShowOneHashOfAllRowsOfAnotherContract() {
+        Set<Hash> shown = shownBeside(rows(PRIVATE, ROWS, "7"));
+
+        shown.removeAll(shownBeside(Map.of()));
+
+        assertThat(shown).hasSize(1);
+    }
+
+    @Test
+    void thatHashCannotBeMadeFromTheRowsAlone() {
+        Map<HashedKey, Optional<Bytes>> state = new HashMap<>(written(1, Map.of()));
+        int subtree = StateKeys.subtreeOf(key(PRIVATE, 0).hash());
+        state.keySet().removeIf(key -> StateKeys.subtreeOf(key.hash()) != subtree);
+        Map<HashedKey, Optional<Bytes>> rightGuess = rows(PRIVATE, 1, "7");
+
+        assertThat(state).containsAllEntriesOf(rightGuess).hasSize(2);
+        assertThat(shownBeside(state)).isNotEqualTo(shownBeside(rightGuess));
+    }
+
+    @Test
+    void everySubtreeThatABlockChangesGetsASaltOfItsOwn() {
+        Map<HashedKey, Optional<Bytes>> changes = written(1, Map.of());
+
+        assertThat(changes.keySet()).allMatch(key -> changes.containsKey(saltBeside(key)));
+        assertThat(changes.values()).as("row, lane and two salts").hasSize(4).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aSaltDependsOnTheTransactionAndIsWrittenOnce() {
+        HashedKey salt = saltBeside(key(PRIVATE, 0));
+        Map<HashedKey, Optional<Bytes>> first = written(1, Map.of());
+
+        assertThat(written(2, Map.of()).get(salt)).isNotEqualTo(first.get(salt));
+        assertThat(written(2, first)).doesNotContainKey(salt);
+    }
+
+    @Test
+    void aReceiptDependsOnTheSignatureWhichTheIdOfItsTransactionDoesNot() {
+        EncodedTransaction call = ExecutionFixture.call(1, PRIVATE);
+        EncodedTransaction signedByAnother = EncodedTransaction.of(
+                TransactionCodec.sign(call.transaction().body(), List.of(MockSigner.numbered(2))));
+
+        assertThat(signedByAnother.id()).isEqualTo(call.id());
+        assertThat(new Salts().ofReceipt(signedByAnother)).isNotEqualTo(new Salts().ofReceipt(call));
+        assertThat(executed(1, Map.of()).receipts().receipts().get(0).salt()).isEqualTo(new Salts().ofReceipt(call));
+    }
+}
