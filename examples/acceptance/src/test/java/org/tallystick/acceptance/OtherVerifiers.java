@@ -50,22 +50,20 @@ final class OtherVerifiers {
      * @param choices for each question 0 or 1 for each choice, such as {@code [[0,1,0]]}
      */
     static String generateBallot(Path setup, String code, String choices) throws Exception {
-        Ended made = belenios(
+        ProcessBuilder command = beleniosCommand(
                 setup, "generate-ballot", "--privcred", fileWith(setup, code), "--choice", fileWith(setup, choices));
-        assertThat(made.code()).as(made.output()).isZero();
-        return made.output()
-                .lines()
-                .filter(line -> line.startsWith("{"))
-                .findFirst()
-                .orElseThrow();
+        return Programs.standardOutput(command).strip();
     }
 
     static Ended belenios(Path record, String... arguments) throws Exception {
+        return Programs.attempt(beleniosCommand(record, arguments));
+    }
+
+    private static ProcessBuilder beleniosCommand(Path record, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(Programs.find("belenios-tool").toString(), "election"));
         command.addAll(List.of(arguments));
-        return Programs.attempt(
-                new ProcessBuilder(command).directory(record.getParent().toFile()));
+        return new ProcessBuilder(command).directory(record.getParent().toFile());
     }
 
     static Ended sirona(Path record) throws Exception {

@@ -22,11 +22,23 @@ final class Programs {
         return ended.output();
     }
 
+    /** The standard output alone of a command that must succeed. In the joint output a message can land inside a long line. */
+    static String standardOutput(ProcessBuilder command) throws Exception {
+        Path output = Files.createTempFile(Path.of("target"), "program", ".out");
+        Path log = Files.createTempFile(Path.of("target"), "program", ".log");
+        Ended ended = await(command.redirectOutput(output.toFile()).redirectError(log.toFile()), log);
+        assertThat(ended.code()).as("%s%n%s", command.command(), ended.output()).isZero();
+        return Files.readString(output);
+    }
+
     /** Runs a command that may fail, but must end within five minutes. */
     static Ended attempt(ProcessBuilder command) throws Exception {
         Path log = Files.createTempFile(Path.of("target"), "program", ".log");
-        Process process =
-                command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        return await(command.redirectErrorStream(true).redirectOutput(log.toFile()), log);
+    }
+
+    private static Ended await(ProcessBuilder command, Path log) throws Exception {
+        Process process = command.start();
         try {
             boolean ended = process.waitFor(5, TimeUnit.MINUTES);
             assertThat(ended)
