@@ -54,8 +54,8 @@ final class ComplaintOrders {
                         clerk.file(words.revise(words.value().with(words.value().answer(), false))));
     }
 
-    private Optional<Version<Question>> wordsOf(Hash complaint) {
-        return town.dossiers().find(Complaints.questionOf(complaint), Question.class);
+    private Optional<Version<Inquiry>> wordsOf(Hash complaint) {
+        return town.dossiers().find(Complaints.questionOf(complaint), Inquiry.class);
     }
 
     private static Stream<ComplaintFinding> findingsOf(Content order) {

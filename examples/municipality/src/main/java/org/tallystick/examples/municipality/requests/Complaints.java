@@ -111,22 +111,22 @@ public record Complaints(Town town) {
     /** The auditor's part is filed first. A repetition files what is missing. */
     private void open(Hash id, Complaint complaint, Optional<Parent> parent, String text, Clerk clerk) {
         if (town.dossiers().find(id, Complaint.class).isEmpty()) {
-            List<Question> earlier = town.dossiers().lookup(Question.BY_SENDER, complaint.household()).stream()
+            List<Inquiry> earlier = town.dossiers().lookup(Inquiry.BY_SENDER, complaint.household()).stream()
                     .map(Version::value)
                     .toList();
             Operation.require(hasRoom(earlier, parent), "TooManyRequests");
             clerk.file(Edit.create(id, complaint));
         }
         boolean isKept = !town.households().isBeingErased(town.dossiers().get(complaint.household(), Household.class));
-        if (isKept && town.dossiers().find(questionOf(id), Question.class).isEmpty()) {
-            Question words = new Question(
+        if (isKept && town.dossiers().find(questionOf(id), Inquiry.class).isEmpty()) {
+            Inquiry words = new Inquiry(
                     complaint.household(), parent, town.kit().now(), text, Optional.empty(), Optional.of(id), true);
             clerk.file(Edit.create(questionOf(id), words));
         }
     }
 
     /** Each parent has a share that no other caller can use up. Without a parent, an officer enters the complaint. */
-    static boolean hasRoom(List<Question> earlier, Optional<Parent> parent) {
+    static boolean hasRoom(List<Inquiry> earlier, Optional<Parent> parent) {
         long own = earlier.stream()
                 .filter(words -> words.complaint().isPresent() && words.parent().equals(parent))
                 .count();

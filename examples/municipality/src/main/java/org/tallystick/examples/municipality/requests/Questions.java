@@ -42,24 +42,24 @@ record Questions(Town town) {
         Hash from = parent.map(known -> known.household().id())
                 .orElse(request.caller().hash());
         Optional<Parent> author = parent.map(Addressee::parent);
-        List<Version<Question>> all = town.dossiers().lookup(Question.BY_SENDER, from);
+        List<Version<Inquiry>> all = town.dossiers().lookup(Inquiry.BY_SENDER, from);
         List<String> open = all.stream()
                 .map(Version::value)
                 .filter(question -> question.isOpen()
                         && question.complaint().isEmpty()
                         && question.parent().equals(author))
-                .map(Question::text)
+                .map(Inquiry::text)
                 .toList();
         if (!open.contains(text)) {
             Operation.require(open.size() < MAX_OPEN && all.size() < MAX_OF_A_SENDER, "TooManyRequests");
             request.file(Edit.create(
-                    new Question(from, author, town.kit().now(), text, Optional.empty(), Optional.empty(), true)));
+                    new Inquiry(from, author, town.kit().now(), text, Optional.empty(), Optional.empty(), true)));
         }
     }
 
     void answer(AnswerQuestion answer, WriteRequest request) {
-        Version<Question> version = town.dossiers().get(answer.id(), Question.class);
-        Question question = version.value();
+        Version<Inquiry> version = town.dossiers().get(answer.id(), Inquiry.class);
+        Inquiry question = version.value();
         Operation.require(question.isOpen(), "Overtaken");
         Optional<String> text = Optional.of(TypedText.required(answer.text(), MAX_LENGTH));
         request.file(version.revise(question.with(text, question.complaint().isPresent())));
@@ -69,21 +69,21 @@ record Questions(Town town) {
     List<QuestionView> waiting(int max) {
         return Stream.of(true, false)
                 .flatMap(isComplaint ->
-                        town.dossiers().lookup(Question.BY_OPEN, isComplaint, 0, max).versions().stream())
+                        town.dossiers().lookup(Inquiry.BY_OPEN, isComplaint, 0, max).versions().stream())
                 .map(question -> view(question, true))
                 .toList();
     }
 
-    List<QuestionView> of(Hash from, Predicate<Question> wanted, boolean forStaff) {
-        return town.dossiers().lookup(Question.BY_SENDER, from).stream()
+    List<QuestionView> of(Hash from, Predicate<Inquiry> wanted, boolean forStaff) {
+        return town.dossiers().lookup(Inquiry.BY_SENDER, from).stream()
                 .filter(question -> wanted.test(question.value()))
                 .sorted(Comparator.comparing(question -> question.value().at()))
                 .map(question -> view(question, forStaff))
                 .toList();
     }
 
-    private QuestionView view(Version<Question> version, boolean forStaff) {
-        Question question = version.value();
+    private QuestionView view(Version<Inquiry> version, boolean forStaff) {
+        Inquiry question = version.value();
         Optional<String> family = town.dossiers()
                 .find(question.from(), Household.class)
                 .map(Version::value)

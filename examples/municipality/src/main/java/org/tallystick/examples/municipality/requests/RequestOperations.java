@@ -78,7 +78,7 @@ public final class RequestOperations {
 
     /** A question, with the name of the household or shop. */
     public record QuestionView(
-            Hash id, String name, boolean fromFamily, Question question, Optional<ComplaintView> complaint) {}
+            Hash id, String name, boolean fromFamily, Inquiry question, Optional<ComplaintView> complaint) {}
 
     /** A parent says "this was not me". Card and payment are as in {@link Complaint}; paper that is meant is blocked at once. */
     public record Complain(Topic topic, Optional<AccountId> card, Optional<Long> payment, String text)

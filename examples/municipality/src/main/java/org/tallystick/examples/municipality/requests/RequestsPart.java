@@ -41,7 +41,7 @@ public final class RequestsPart {
     /** Registers the kinds and the list of complaints at both nodes, and all else at the town's. */
     public static void install(Town town, Application.Definition application) {
         application.keep(CostClaim.KIND);
-        application.keep(Question.KIND);
+        application.keep(Inquiry.KIND);
         application.keep(Kind.of(Complaint.class).listed());
         application.keep(Kind.of(ComplaintFinding.class).listed().guarded());
         Claims claims = new Claims(town);
@@ -105,7 +105,7 @@ public final class RequestsPart {
         return Stream.concat(
                         town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, id).stream()
                                 .map(Version::id),
-                        town.dossiers().lookup(Question.BY_SENDER, id).stream().map(Version::id))
+                        town.dossiers().lookup(Inquiry.BY_SENDER, id).stream().map(Version::id))
                 .toList();
     }
 
@@ -114,7 +114,7 @@ public final class RequestsPart {
         Complaints complaints = new Complaints(town);
         return new Claims(town)
                         .of(id).stream().anyMatch(claim -> claim.booking().equals(Optional.of(Booking.CLAIMED)))
-                || town.dossiers().lookup(Question.BY_SENDER, id).stream()
+                || town.dossiers().lookup(Inquiry.BY_SENDER, id).stream()
                         .map(Version::value)
                         .anyMatch(question ->
                                 question.complaint().map(complaints::isOpen).orElse(question.isOpen()));

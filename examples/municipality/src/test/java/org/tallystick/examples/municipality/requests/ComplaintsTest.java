@@ -15,22 +15,22 @@ class ComplaintsTest {
     private static final Optional<Parent> DESK = Optional.empty();
     private static final Optional<Parent> FIRST = Optional.of(Parent.FIRST);
 
-    private static List<Question> complaints(int count, Optional<Parent> author) {
+    private static List<Inquiry> complaints(int count, Optional<Parent> author) {
         Hash id = Secrets.random();
         return Collections.nCopies(
-                count, new Question(id, author, Instant.EPOCH, "", Optional.empty(), Optional.of(id), true));
+                count, new Inquiry(id, author, Instant.EPOCH, "", Optional.empty(), Optional.of(id), true));
     }
 
     @Test
     void anOfficerUsesUpOnlyTheShareOfTheDesk() {
-        List<Question> flood = complaints(Complaints.MAX_AT_DESK, DESK);
+        List<Inquiry> flood = complaints(Complaints.MAX_AT_DESK, DESK);
         assertThat(Complaints.hasRoom(flood, DESK)).isFalse();
         assertThat(Complaints.hasRoom(flood, FIRST)).isTrue();
     }
 
     @Test
     void aParentUsesUpOnlyTheirOwn() {
-        List<Question> flood = complaints(Complaints.MAX_OF_A_PARENT, FIRST);
+        List<Inquiry> flood = complaints(Complaints.MAX_OF_A_PARENT, FIRST);
         assertThat(Complaints.hasRoom(flood, FIRST)).isFalse();
         assertThat(Complaints.hasRoom(flood, Optional.of(Parent.SECOND))).isTrue();
         assertThat(Complaints.hasRoom(flood, DESK)).isTrue();

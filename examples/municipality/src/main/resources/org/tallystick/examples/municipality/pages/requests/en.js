@@ -79,7 +79,7 @@ export default {
   'note.ComplaintWords': 'The family wrote: “{text}”. The answer: “{answer}”.',
   'note.ComplaintInvolves': '{name} made the paper or saw the code, and should leave this complaint to others.',
   'dossier.CostClaim': 'Request for school costs',
-  'dossier.Question': 'Question',
+  'dossier.Inquiry': 'Question',
   'dossier.Complaint': 'Complaint',
   'dossier.ComplaintFinding': 'Outcome of a complaint',
   'field.ComplaintFinding.complaint': 'Complaint',

@@ -81,7 +81,7 @@ export default {
   'note.ComplaintWords': 'Het gezin schreef: “{text}”. Het antwoord: “{answer}”.',
   'note.ComplaintInvolves': '{name} maakte het papier of zag de code, en hoort deze klacht aan anderen te laten.',
   'dossier.CostClaim': 'Aanvraag voor schoolkosten',
-  'dossier.Question': 'Vraag',
+  'dossier.Inquiry': 'Vraag',
   'dossier.Complaint': 'Klacht',
   'dossier.ComplaintFinding': 'Uitkomst van een klacht',
   'field.ComplaintFinding.complaint': 'Klacht',

@@ -15,7 +15,7 @@ import org.tallystick.model.Hash;
  * @param parent who asked; the other parent does not see it
  * @param complaint if there is one, an answer does not close the question
  */
-public record Question(
+public record Inquiry(
         Hash from,
         Optional<Parent> parent,
         Instant at,
@@ -23,14 +23,14 @@ public record Question(
         Optional<String> answer,
         Optional<Hash> complaint,
         boolean isOpen) {
-    static final Index<Question> BY_SENDER = Index.of(Question.class, "sender", question -> List.of(question.from()));
-    static final Index<Question> BY_OPEN = Index.of(
-            Question.class,
+    static final Index<Inquiry> BY_SENDER = Index.of(Inquiry.class, "sender", question -> List.of(question.from()));
+    static final Index<Inquiry> BY_OPEN = Index.of(
+            Inquiry.class,
             "open",
             question -> question.isOpen() ? List.of(question.complaint().isPresent()) : List.of());
-    static final Kind<Question> KIND = Kind.of(Question.class).with(BY_SENDER).with(BY_OPEN);
+    static final Kind<Inquiry> KIND = Kind.of(Inquiry.class).with(BY_SENDER).with(BY_OPEN);
 
-    Question with(Optional<String> nextAnswer, boolean nextOpen) {
-        return new Question(from, parent, at, text, nextAnswer, complaint, nextOpen);
+    Inquiry with(Optional<String> nextAnswer, boolean nextOpen) {
+        return new Inquiry(from, parent, at, text, nextAnswer, complaint, nextOpen);
     }
 }
