@@ -27,7 +27,7 @@ import org.tallystick.proof.LightClient;
 
 /**
  * Votes over HTTP as the voter's page does: it believes only proofs, and tries one relay after another. The code never leaves this
- * process. Making a ballot does not take constant time, so this belongs on the voter's own machine.
+ * process. Ballots are encrypted in constant time. But it sees code and choices, so it belongs on the voter's own machine.
  *
  * <p>Immutable. Methods block, for at most 15 seconds a request, and throw {@link IOException} when no relay gives a valid proof.
  */

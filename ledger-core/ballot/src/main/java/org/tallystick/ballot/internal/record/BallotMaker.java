@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.tallystick.ballot.internal.secret.SecretPoint;
+import org.tallystick.ballot.internal.secret.SecretScalar;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contract.group.Group.Element;
-import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.contracts.poll.Question;
 import org.tallystick.contracts.poll.internal.Disjunction;
 import org.tallystick.contracts.poll.internal.Election;
@@ -18,17 +18,29 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
- * Makes binary ballots for commands, demonstrations and tests; residents use the page. It does not take constant time, so it
- * belongs on the voter's own machine. Safe for several threads.
+ * Makes binary ballots for commands, demonstrations and tests; residents use the page. Once a selection is checked, no branch and no
+ * address depends on it, on the code or on a random number: {@link Group} sees only what the ballot publishes. Safe for several threads.
  */
 public final class BallotMaker {
     private final Group group = Group.unmetered();
     private final Election election;
-    private final Element key;
+    private final SecretPoint.Multiples key;
     private final Random random;
 
     /** What a ciphertext holds, and the random number that hides it. */
-    private record Opening(long value, Scalar randomness) {}
+    private record Opening(int value, SecretScalar randomness) {}
+
+    /** A proof that is not public yet. */
+    private record Draft(SecretScalar challenge, SecretScalar response) {
+        /** Another challenge for the same commitments, which needs the secret that they are about. */
+        Draft plus(SecretScalar lacking, SecretScalar secret) {
+            return new Draft(challenge.plus(lacking), response.minus(secret.times(lacking)));
+        }
+
+        Bytes toBytes() {
+            return Words.join(List.of(Bytes.wrap(challenge.toBytes()), Bytes.wrap(response.toBytes())));
+        }
+    }
 
     /** A maker with the platform's source of random numbers. */
     public BallotMaker(Election election) {
@@ -39,8 +51,10 @@ public final class BallotMaker {
     public BallotMaker(Election election, Random random) {
         this.election = election;
         this.random = random;
-        this.key = Words.publicKey(group, election.key())
-                .orElseThrow(() -> new IllegalArgumentException("the election's key is no public key"));
+        if (Words.publicKey(group, election.key()).isEmpty()) {
+            throw new IllegalArgumentException("the election's key is no public key");
+        }
+        this.key = new SecretPoint.Multiples(SecretPoint.decode(election.key().toArray()));
     }
 
     /** The big-endian number of 64 bytes that, modulo the order, is the private key of a code with its dashes. */
@@ -53,8 +67,15 @@ public final class BallotMaker {
 
     /** The public credential of a code. */
     public static Bytes credentialOf(String uuid, String code) {
-        Group group = Group.unmetered();
-        return group.encode(group.multiply(group.generator(), group.reduce(secretOf(uuid, code))));
+        return publicOf(keyOf(uuid, code));
+    }
+
+    private static SecretScalar keyOf(String uuid, String code) {
+        return SecretScalar.reduce(secretOf(uuid, code).toArray());
+    }
+
+    private static Bytes publicOf(SecretScalar secret) {
+        return Bytes.wrap(SecretPoint.generatorTimes(secret).encode());
     }
 
     /**
@@ -111,74 +132,70 @@ public final class BallotMaker {
     /** Replaces the signature of a ballot whose scalars are canonical, and leaves the rest as it is. */
     public Bytes sign(String code, Bytes ballot) {
         String text = election.write(group, ballot).orElseThrow().signedText();
-        Scalar nonce = randomScalar();
-        Scalar challenge =
-                SigmaProof.challenge(group, text, List.of(group.encode(group.multiply(group.generator(), nonce))));
-        Scalar secret = group.reduce(secretOf(election.uuid(), code));
-        SigmaProof signature = new SigmaProof(challenge, group.subtract(nonce, group.multiply(secret, challenge)));
+        SecretScalar nonce = randomScalar();
+        Draft signature = new Draft(SecretScalar.ZERO, nonce)
+                .plus(challenge(text, List.of(publicOf(nonce))), keyOf(election.uuid(), code));
         return Words.join(List.of(ballot.slice(0, ballot.size() - SigmaProof.WORDS * Words.SIZE), signature.toBytes()));
     }
 
     private List<Bytes> answer(Bytes credential, Question question, List<Integer> values) {
         List<Opening> openings = new ArrayList<>();
         values.forEach(value -> openings.add(new Opening(value, randomScalar())));
-        Opening sum = new Opening(0, group.scalar(0));
+        Opening sum = new Opening(0, SecretScalar.ZERO);
         for (Opening option : openings.subList(question.blank() ? 1 : 0, openings.size())) {
-            sum = new Opening(sum.value() + option.value(), group.add(sum.randomness(), option.randomness()));
+            sum = new Opening(sum.value() + option.value(), sum.randomness().plus(option.randomness()));
         }
         openings.add(sum);
 
-        List<Element> ciphertexts = new ArrayList<>();
-        openings.forEach(
-                opening -> ciphertexts.addAll(encryption(group.scalar(opening.value()), opening.randomness())));
-        List<Bytes> points = group.encode(ciphertexts);
+        List<Bytes> points = new ArrayList<>();
+        openings.forEach(opening -> points.addAll(encryption(SecretScalar.of(opening.value()), opening.randomness())));
         List<Bytes> words = new ArrayList<>(points.subList(0, 2 * values.size()));
         for (Disjunction statement : Disjunction.of(election.fingerprint(), credential, question, points)) {
-            prove(statement, openings).forEach(proof -> words.add(proof.toBytes()));
+            words.addAll(prove(statement, openings));
         }
         return words;
     }
 
-    /** Simulates every branch, and then moves into a true one the challenge that the hash still lacks. */
-    private List<SigmaProof> prove(Disjunction statement, List<Opening> openings) {
-        List<SigmaProof> proofs = new ArrayList<>();
-        List<Element> commitments = new ArrayList<>();
-        Scalar challenges = group.scalar(0);
+    /** Simulates every branch. Then it adds to a true one the challenge that the hash still lacks, and zero to the others. */
+    private List<Bytes> prove(Disjunction statement, List<Opening> openings) {
+        List<Draft> drafts = new ArrayList<>();
+        List<Bytes> commitments = new ArrayList<>();
+        SecretScalar challenges = SecretScalar.ZERO;
         int truth = 0;
         for (Disjunction.Branch branch : statement.branches()) {
             Opening opening = openings.get(branch.ciphertext());
-            if (opening.value() == branch.value()) {
-                truth = proofs.size();
-            }
-            SigmaProof proof = new SigmaProof(randomScalar(), randomScalar());
+            truth += SecretScalar.equality(opening.value(), branch.value()) * (drafts.size() - truth);
+            Draft draft = new Draft(randomScalar(), randomScalar());
             commitments.addAll(encryption(
-                    group.multiply(group.scalar(opening.value() - branch.value()), proof.challenge()),
-                    group.add(proof.response(), group.multiply(opening.randomness(), proof.challenge()))));
-            challenges = group.add(challenges, proof.challenge());
-            proofs.add(proof);
+                    SecretScalar.of(opening.value() - branch.value()).times(draft.challenge()),
+                    draft.response().plus(opening.randomness().times(draft.challenge()))));
+            challenges = challenges.plus(draft.challenge());
+            drafts.add(draft);
         }
-        Scalar hashed = SigmaProof.challenge(group, statement.prefix(), group.encode(commitments));
-        Scalar lacking = group.subtract(hashed, challenges);
-        Scalar randomness =
-                openings.get(statement.branches().get(truth).ciphertext()).randomness();
-        SigmaProof simulated = proofs.get(truth);
-        proofs.set(
-                truth,
-                new SigmaProof(
-                        group.add(simulated.challenge(), lacking),
-                        group.subtract(simulated.response(), group.multiply(randomness, lacking))));
+        SecretScalar lacking = challenge(statement.prefix(), commitments).minus(challenges);
+        List<Bytes> proofs = new ArrayList<>();
+        for (int place = 0; place < drafts.size(); place++) {
+            Opening opening = openings.get(statement.branches().get(place).ciphertext());
+            proofs.add(drafts.get(place)
+                    .plus(lacking.ifEqual(place, truth), opening.randomness())
+                    .toBytes());
+        }
         return proofs;
     }
 
-    private List<Element> encryption(Scalar value, Scalar randomness) {
-        return List.of(
-                group.multiply(group.generator(), randomness),
-                group.combine(key, randomness, group.generator(), value));
+    private SecretScalar challenge(String prefix, List<Bytes> commitments) {
+        return SecretScalar.reduce(
+                SigmaProof.challenge(group, prefix, commitments).toBytes().toArray());
     }
 
-    private Scalar randomScalar() {
+    private List<Bytes> encryption(SecretScalar value, SecretScalar randomness) {
+        SecretPoint beta = key.times(randomness).plus(SecretPoint.generatorTimes(value));
+        return List.of(publicOf(randomness), Bytes.wrap(beta.encode()));
+    }
+
+    private SecretScalar randomScalar() {
         byte[] wide = new byte[2 * Words.SIZE];
         random.nextBytes(wide);
-        return group.reduce(Bytes.wrap(wide));
+        return SecretScalar.reduce(wide);
     }
 }

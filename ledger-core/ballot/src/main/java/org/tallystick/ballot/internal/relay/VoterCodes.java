@@ -2,8 +2,6 @@ package org.tallystick.ballot.internal.relay;
 
 import java.util.regex.Pattern;
 import org.tallystick.ballot.internal.record.BallotMaker;
-import org.tallystick.ballot.internal.secret.SecretPoint;
-import org.tallystick.ballot.internal.secret.SecretScalar;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -49,8 +47,6 @@ public final class VoterCodes {
 
     /** The public credential of a code in a poll. The time on the curve does not depend on the code. */
     public static Bytes credentialOf(String poll, String code) {
-        SecretScalar secret =
-                SecretScalar.reduce(BallotMaker.secretOf(poll, parse(code)).toArray());
-        return Bytes.wrap(SecretPoint.generatorTimes(secret).encode());
+        return BallotMaker.credentialOf(poll, parse(code));
     }
 }

@@ -14,11 +14,14 @@ import org.bouncycastle.util.Arrays;
  */
 public final class SecretPoint {
     private static final int BYTES = 32;
+    private static final int DIGIT_BITS = 4;
+    private static final int DIGITS = 1 << DIGIT_BITS;
+    private static final int PLACES = BYTES * Byte.SIZE / DIGIT_BITS;
     private static final int[] D = field("52036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3");
     private static final int[] TWICE_D = product(D, field("00".repeat(BYTES - 1) + "02"));
     private static final SecretPoint IDENTITY = decode(HexFormat.of().parseHex("00".repeat(BYTES - 1) + "01"));
-    private static final List<SecretPoint> GENERATOR_DOUBLINGS =
-            decode(HexFormat.of().parseHex("66".repeat(BYTES - 1) + "58")).doublings();
+    private static final Multiples GENERATOR =
+            new Multiples(decode(HexFormat.of().parseHex("66".repeat(BYTES - 1) + "58")));
 
     // Extended coordinates: the point is (x/z, y/z), and t is xy/z.
     private final int[] x;
@@ -35,11 +38,11 @@ public final class SecretPoint {
 
     /** The generator, added to itself a secret number of times. */
     public static SecretPoint generatorTimes(SecretScalar scalar) {
-        return sum(GENERATOR_DOUBLINGS, scalar);
+        return GENERATOR.times(scalar);
     }
 
     /** From the big-endian encoding of a public element of the group. Its time depends on that element. */
-    static SecretPoint decode(byte[] encoding) {
+    public static SecretPoint decode(byte[] encoding) {
         int[] y = X25519Field.create();
         X25519Field.decode255(Arrays.reverse(encoding), y);
         int[] numerator = product(y, y);
@@ -58,10 +61,18 @@ public final class SecretPoint {
     }
 
     SecretPoint times(SecretScalar scalar) {
-        return sum(doublings(), scalar);
+        SecretPoint[] row = timesEachDigit();
+        SecretPoint sum = IDENTITY;
+        for (int place = PLACES - 1; place >= 0; place--) {
+            for (int bit = 0; bit < DIGIT_BITS; bit++) {
+                sum = sum.plus(sum);
+            }
+            sum = sum.plus(select(row, scalar, place));
+        }
+        return sum;
     }
 
-    SecretPoint plus(SecretPoint other) {
+    public SecretPoint plus(SecretPoint other) {
         int[] a = X25519Field.create();
         int[] b = X25519Field.create();
         int[] c = X25519Field.create();
@@ -110,28 +121,53 @@ public final class SecretPoint {
         return new String(text);
     }
 
-    /** This point times 1, 2, 4, and so on. */
-    private List<SecretPoint> doublings() {
-        List<SecretPoint> doublings = new ArrayList<>();
-        for (SecretPoint point = this; doublings.size() < SecretScalar.BITS; point = point.plus(point)) {
-            doublings.add(point);
+    /** A point times each hexadecimal digit at each place. Keep it for a point that is multiplied often. Immutable. */
+    public static final class Multiples {
+        private final List<SecretPoint[]> byPlace = new ArrayList<>();
+
+        public Multiples(SecretPoint point) {
+            SecretPoint unit = point;
+            for (int place = 0; place < PLACES; place++) {
+                byPlace.add(unit.timesEachDigit());
+                unit = unit.plus(byPlace.get(place)[DIGITS - 1]);
+            }
         }
-        return List.copyOf(doublings);
+
+        /** Makes one addition for each place, also where the digit is zero. */
+        public SecretPoint times(SecretScalar scalar) {
+            SecretPoint sum = IDENTITY;
+            for (int place = 0; place < PLACES; place++) {
+                sum = sum.plus(select(byPlace.get(place), scalar, place));
+            }
+            return sum;
+        }
     }
 
-    /** Makes every addition, and keeps the old sum by a mask where the scalar has a zero. */
-    private static SecretPoint sum(List<SecretPoint> doublings, SecretScalar scalar) {
-        SecretPoint sum = IDENTITY;
-        for (int place = 0; place < SecretScalar.BITS; place++) {
-            SecretPoint next = sum.plus(doublings.get(place));
-            int keep = scalar.bit(place) - 1;
-            X25519Field.cmov(keep, sum.x, 0, next.x, 0);
-            X25519Field.cmov(keep, sum.y, 0, next.y, 0);
-            X25519Field.cmov(keep, sum.z, 0, next.z, 0);
-            X25519Field.cmov(keep, sum.t, 0, next.t, 0);
-            sum = next;
+    private SecretPoint[] timesEachDigit() {
+        SecretPoint[] row = new SecretPoint[DIGITS];
+        row[0] = IDENTITY;
+        for (int digit = 1; digit < DIGITS; digit++) {
+            row[digit] = row[digit - 1].plus(this);
         }
-        return sum;
+        return row;
+    }
+
+    /** The point for a scalar's digit at a place. It reads the whole row, and keeps that point by a mask. */
+    private static SecretPoint select(SecretPoint[] row, SecretScalar scalar, int place) {
+        int digit = 0;
+        for (int bit = 0; bit < DIGIT_BITS; bit++) {
+            digit |= scalar.bit(place * DIGIT_BITS + bit) << bit;
+        }
+        SecretPoint kept =
+                new SecretPoint(X25519Field.create(), X25519Field.create(), X25519Field.create(), X25519Field.create());
+        for (int other = 0; other < DIGITS; other++) {
+            int mask = -SecretScalar.equality(other, digit);
+            X25519Field.cmov(mask, row[other].x, 0, kept.x, 0);
+            X25519Field.cmov(mask, row[other].y, 0, kept.y, 0);
+            X25519Field.cmov(mask, row[other].z, 0, kept.z, 0);
+            X25519Field.cmov(mask, row[other].t, 0, kept.t, 0);
+        }
+        return kept;
     }
 
     private static int[] product(int[] left, int[] right) {

@@ -1,6 +1,7 @@
 package org.tallystick.ballot.internal.secret;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import org.bouncycastle.math.raw.Nat;
 import org.bouncycastle.math.raw.Nat256;
 import org.bouncycastle.util.Pack;
@@ -18,11 +19,11 @@ public final class SecretScalar {
     /** The order is below 10 to this power. */
     static final int DIGITS = 76;
 
-    static final SecretScalar ZERO = of(0);
-
     private static final int WORDS = 8;
     private static final int[] ORDER = Nat256.fromBigInteger(
             BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493")));
+
+    public static final SecretScalar ZERO = of(0);
 
     /** The lowest first; below the order. */
     private final int[] words;
@@ -31,10 +32,12 @@ public final class SecretScalar {
         this.words = words;
     }
 
-    /** A number that is not negative. */
-    static SecretScalar of(int small) {
+    /** The remainder of a number, which may be negative. */
+    public static SecretScalar of(int small) {
         int[] words = Nat256.create();
+        Arrays.fill(words, small >> 31);
         words[0] = small;
+        Nat.caddTo(WORDS, small >>> 31, ORDER, words);
         return new SecretScalar(words);
     }
 
@@ -63,20 +66,20 @@ public final class SecretScalar {
         return sum;
     }
 
-    SecretScalar plus(SecretScalar other) {
+    public SecretScalar plus(SecretScalar other) {
         int[] sum = words.clone();
         addTo(sum, other.words);
         return new SecretScalar(sum);
     }
 
-    SecretScalar minus(SecretScalar other) {
+    public SecretScalar minus(SecretScalar other) {
         int[] difference = Nat256.create();
         int borrow = Nat256.sub(words, other.words, difference);
         Nat.caddTo(WORDS, borrow & 1, ORDER, difference);
         return new SecretScalar(difference);
     }
 
-    SecretScalar times(SecretScalar other) {
+    public SecretScalar times(SecretScalar other) {
         int[] product = Nat256.create();
         for (int place = BITS - 1; place >= 0; place--) {
             addTo(product, product);
@@ -86,13 +89,26 @@ public final class SecretScalar {
         return new SecretScalar(product);
     }
 
+    /** This number if two others are equal, and else zero. */
+    public SecretScalar ifEqual(int left, int right) {
+        int[] kept = Nat256.create();
+        Nat.caddTo(WORDS, equality(left, right), words, kept);
+        return new SecretScalar(kept);
+    }
+
+    /** 1 if the numbers are equal, and else 0. */
+    public static int equality(int left, int right) {
+        int difference = left ^ right;
+        return ((difference | -difference) >>> 31) ^ 1;
+    }
+
     /** 0 or 1. */
     int bit(int place) {
         return (words[place / Integer.SIZE] >>> (place % Integer.SIZE)) & 1;
     }
 
     /** 32 bytes, big-endian. */
-    byte[] toBytes() {
+    public byte[] toBytes() {
         byte[] bytes = new byte[WORDS * Integer.BYTES];
         for (int i = 0; i < WORDS; i++) {
             Pack.intToBigEndian(words[WORDS - 1 - i], bytes, i * Integer.BYTES);

@@ -61,6 +61,18 @@ class SecretScalarTest {
     }
 
     @Test
+    void takesAndComparesSmallNumbersOfBothSigns() {
+        List<Integer> numbers = List.of(Integer.MIN_VALUE, -99, -1, 0, 1, 100, Integer.MAX_VALUE);
+        for (int left : numbers) {
+            assertThat(plain(SecretScalar.of(left)))
+                    .isEqualTo(BigInteger.valueOf(left).mod(ORDER));
+            for (int right : numbers) {
+                assertThat(plain(SecretScalar.of(7).ifEqual(left, right))).isEqualTo(left == right ? 7 : 0);
+            }
+        }
+    }
+
+    @Test
     void doesNotPrintItself() {
         assertThat(SecretScalar.of(12345).toString()).doesNotContainPattern("[0-9]");
     }
