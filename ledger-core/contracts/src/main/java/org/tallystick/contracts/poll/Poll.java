@@ -6,6 +6,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 
 /**
  * Secret ballots: the bulletin board of Belenios, protocol version 1. The state is the whole public record of each poll, and has
@@ -100,5 +101,10 @@ public final class Poll extends PollRecords {
     /** Throws the {@link FlawedTerms} that {@link Propose} would for their form, so that a service can ask before two persons sign. */
     public static void checkForm(Terms terms, Instant now) throws ContractRevert {
         PollForm.check(terms, now);
+    }
+
+    /** Whether every call of a poll stays within these limits for a transaction, as {@link Propose} demands. */
+    public static boolean fits(Terms terms, Parameters limits) {
+        return new PollCosts(terms).fit(limits);
     }
 }

@@ -16,6 +16,8 @@ import org.tallystick.model.Amount;
 /** The checks of a poll's terms that need no state. */
 final class PollForm {
     private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final String SPACES =
+            " \u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000";
     private static final int MIN_ID = 14;
     private static final int MAX_DAYS = 366;
 
@@ -81,15 +83,23 @@ final class PollForm {
     }
 
     private static boolean isText(String text) {
-        return !text.trim().isEmpty() && isLine(text);
+        for (int place = 0; place < text.length(); place++) {
+            if (SPACES.indexOf(text.charAt(place)) < 0) {
+                return isLine(text);
+            }
+        }
+        return false;
     }
 
     private static boolean isLine(String text) {
         for (int place = 0; place < text.length(); place++) {
             char letter = text.charAt(place);
             boolean isControl = letter < ' ' || (letter >= 0x7f && letter <= 0x9f);
-            boolean breaksOrReorders = (letter >= 0x2028 && letter <= 0x202e) || (letter >= 0x2066 && letter <= 0x2069);
-            if (isControl || breaksOrReorders) {
+            boolean breaksOrReorders = (letter >= 0x2028 && letter <= 0x202e) || letter == 0x61c;
+            boolean hasNoWidth = (letter >= 0x200b && letter <= 0x200f)
+                    || (letter >= 0x2060 && letter <= 0x206f)
+                    || letter == 0xfeff;
+            if (isControl || breaksOrReorders || hasNoWidth) {
                 return false;
             }
         }

@@ -88,7 +88,9 @@ class PollFormTest {
     @Test
     void textsAreSingleLinesThatReadAsTheyAreStored() {
         assertFlaw(TermsFlaw.TEXT, form -> form.name = " ");
-        for (int character : List.of(0, 9, 10, 0x7f, 0x85, 0x2028, 0x202e, 0x2066)) {
+        assertFlaw(TermsFlaw.TEXT, form -> form.name = "" + (char) 0xa0 + (char) 0x2003);
+        for (int character :
+                List.of(0, 9, 10, 0x7f, 0x85, 0x61c, 0x200b, 0x200f, 0x2028, 0x202e, 0x2060, 0x2066, 0xfeff)) {
             String text = "a" + (char) character + "b";
             assertFlaw(TermsFlaw.TEXT, form -> form.name = text);
             assertFlaw(TermsFlaw.TEXT, form -> form.description = text);
