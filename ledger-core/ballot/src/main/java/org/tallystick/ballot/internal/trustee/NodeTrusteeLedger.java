@@ -12,6 +12,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Parameters;
 
 /** A node, through the API that any application has. */
 public final class NodeTrusteeLedger implements TrusteeLedger {
@@ -44,6 +45,11 @@ public final class NodeTrusteeLedger implements TrusteeLedger {
     @Override
     public Instant now() {
         return ledger.now();
+    }
+
+    @Override
+    public Parameters limits() {
+        return ledger.config().parameters();
     }
 
     @Override

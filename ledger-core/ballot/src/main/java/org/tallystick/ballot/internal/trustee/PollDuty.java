@@ -43,6 +43,8 @@ final class PollDuty extends ServiceTask {
     private int decryptionsTried;
     private volatile Optional<Head> served = Optional.empty();
     private volatile boolean awaitsConsent;
+    private volatile boolean isPassedOver;
+    private volatile boolean exceedsLimits;
     private volatile boolean isOver;
 
     PollDuty(TrusteeLedger ledger, Poll contract, String poll, SeedFiles files) {
@@ -78,7 +80,7 @@ final class PollDuty extends ServiceTask {
     }
 
     /** Empty unless the trustee's own organisation has named its account: the consent of another is not its own. */
-    private Optional<PollView> viewOf(Head head) throws InterruptedException {
+    private Optional<PollView> viewOf(Head head) throws IOException, InterruptedException {
         Terms terms = ledger.query(new TermsOf(poll));
         Set<String> organisations = ledger.organisations();
         List<Seat> seats = ledger.query(new SeatsOf(poll)).stream()
@@ -86,10 +88,13 @@ final class PollDuty extends ServiceTask {
                 .toList();
         awaitsConsent = seats.isEmpty() && terms.trustees().stream().anyMatch(organisations::contains);
         AuditFailure.require(contract.hashOf(terms).equals(head.terms()), "the terms are not those that were approved");
-        return seats.stream()
+        Optional<PollView> view = seats.stream()
                 .filter(seat -> seat.service().equals(ledger.account()))
                 .findFirst()
                 .map(seat -> new PollView(ledger, head, terms, seat.trustee()));
+        isPassedOver = view.isEmpty() && (!seats.isEmpty() || files.exist());
+        exceedsLimits = view.isPresent() && !Poll.fits(terms, ledger.limits());
+        return view;
     }
 
     private Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
@@ -152,6 +157,14 @@ final class PollDuty extends ServiceTask {
         if (holder.isLost()) {
             warnings.add("The trustee has lost its seed for poll " + poll
                     + ", and cannot decrypt. Tell the other trustees, as the result now depends on theirs.");
+        }
+        if (isPassedOver) {
+            warnings.add("The trustee is passed over in poll " + poll + ": its seat is not, or no longer, this node's."
+                    + " Tell the other trustees, unless your organisation has moved the task.");
+        }
+        if (exceedsLimits) {
+            warnings.add("The ledger's limits are too low for poll " + poll + ", so ballots or the count may fail."
+                    + " Have the governors raise maxResourceLimit and maxTransactionBytes again.");
         }
         return warnings;
     }

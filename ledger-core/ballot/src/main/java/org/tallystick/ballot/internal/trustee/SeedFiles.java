@@ -28,6 +28,7 @@ final class SeedFiles {
     private static final Pattern NAME = Pattern.compile("([A-Za-z0-9]+)\\.(seed|notes|draft)");
 
     private final Path directory;
+    private final String poll;
     private final Path seed;
     private final Path notes;
     private final Path draft;
@@ -38,6 +39,7 @@ final class SeedFiles {
     SeedFiles(Path directory, String poll) {
         AuditFailure.require(NAME.matcher(poll + ".seed").matches(), "the id of a poll is malformed");
         this.directory = directory;
+        this.poll = poll;
         seed = directory.resolve(poll + ".seed");
         notes = directory.resolve(poll + ".notes");
         draft = directory.resolve(poll + ".draft");
@@ -57,6 +59,11 @@ final class SeedFiles {
         }
     }
 
+    /** Whether there is a file with exactly this poll's id. Many file systems take an id in other capitals for the same. */
+    boolean exist() throws IOException {
+        return pollsIn(directory).contains(poll);
+    }
+
     /** Empty if a file is missing or damaged. Throws if the disk cannot tell, which may pass. */
     Optional<Kept> read() throws IOException {
         if (Files.notExists(seed) || Files.notExists(notes)) {
@@ -73,6 +80,9 @@ final class SeedFiles {
     /** Erases what is there, and makes a new seed. */
     Kept create(SeedNotes use) throws IOException {
         erase();
+        AuditFailure.require(
+                pollsIn(directory).stream().noneMatch(poll::equalsIgnoreCase),
+                "the id differs only in capitals from that of a poll whose seed it has");
         OwnerOnlyFile.directory(directory);
         write(use);
         TrusteeSeed made = TrusteeSeed.random();
@@ -90,6 +100,9 @@ final class SeedFiles {
 
     /** Overwrites the seed, and removes all files. The seed goes first, so it never meets the notes of a later one. */
     void erase() throws IOException {
+        if (!exist()) {
+            return;
+        }
         for (Path file : List.of(seed, draft)) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 Interrupts.shield(() -> overwrite(file));

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Parameters;
 
 /** What a trustee needs of its node. Queries and calls block, and throw {@link org.tallystick.model.LedgerException}. */
 public interface TrusteeLedger {
@@ -15,6 +16,9 @@ public interface TrusteeLedger {
     Set<String> organisations() throws InterruptedException;
 
     Instant now();
+
+    /** The parameters that are in force. */
+    Parameters limits();
 
     /** Whether the contract is in force, the node has the present state, and a call can become final. */
     boolean isReady();

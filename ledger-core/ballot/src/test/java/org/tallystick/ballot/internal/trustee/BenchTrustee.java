@@ -15,6 +15,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Parameters;
 
 /** A real trustee beside the real contract, without a node. The test takes its steps, and can bend what it reads and sends. */
 final class BenchTrustee implements TrusteeLedger {
@@ -24,6 +25,7 @@ final class BenchTrustee implements TrusteeLedger {
     UnaryOperator<Call<?>> onTheWay = call -> call;
     Runnable afterCall = () -> {};
     Duration clockAhead = Duration.ZERO;
+    Parameters limits = Parameters.DEFAULT;
 
     private final PollBench poll;
     private final int number;
@@ -97,6 +99,11 @@ final class BenchTrustee implements TrusteeLedger {
     @Override
     public Instant now() {
         return poll.bench.now().plus(clockAhead);
+    }
+
+    @Override
+    public Parameters limits() {
+        return limits;
     }
 
     @Override

@@ -24,9 +24,11 @@ import org.tallystick.contracts.poll.TrusteeRecords.Complain;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.contracts.poll.TrusteeRecords.Deal;
 import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
+import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Parameters;
 
 /** Four real trustees run a poll on the real contract, with faults. */
 class PollDutyTest {
@@ -173,6 +175,47 @@ class PollDutyTest {
         assertThat(poll.head().phase()).isEqualTo(Phase.CEREMONY);
         assertThat(trustees).allSatisfy(trustee -> assertThat(trustee.calls).isEmpty());
         assertThat(trustees.get(0).metric("polls")).isZero();
+    }
+
+    @Test
+    void itWarnsWhenItsSeatGoesToAnotherAccount() throws Exception {
+        BenchTrustee trustee = trustees.get(0);
+        poll.reach(Phase.PROPOSED).bench.order(PollBench.office(1), poll.consent(1));
+        trustee.step();
+        assertThat(trustee.warnings()).isEmpty();
+
+        poll.bench.order(
+                PollBench.office(1), new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
+        trustee.step();
+
+        assertThat(trustee.warnings()).contains("is passed over", poll.id);
+    }
+
+    @Test
+    void itWarnsWhenItHasASeedAndTheLedgerShowsNoSeat() throws Exception {
+        BenchTrustee trustee = trustees.get(0);
+        poll.reach(Phase.CEREMONY);
+        trustee.step();
+
+        trustee.lie = (query, truth) -> query instanceof SeatsOf ? List.of() : truth;
+        trustee.step();
+
+        assertThat(trustee.warnings()).contains("is passed over");
+        assertThat(trustee.seedFile()).exists();
+    }
+
+    @Test
+    void itWarnsWhileTheLimitsAreTooLowForItsPoll() throws Exception {
+        BenchTrustee trustee = trustees.get(0);
+        poll.reach(Phase.CEREMONY);
+
+        trustee.limits = Parameters.DEFAULT.toBuilder().maxResourceLimit(20_000).build();
+        trustee.step();
+        assertThat(trustee.warnings()).contains("limits are too low", poll.id);
+
+        trustee.limits = Parameters.DEFAULT;
+        trustee.step();
+        assertThat(trustee.warnings()).isEmpty();
     }
 
     @Test

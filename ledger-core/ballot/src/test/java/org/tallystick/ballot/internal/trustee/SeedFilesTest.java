@@ -87,6 +87,17 @@ class SeedFilesTest {
     }
 
     @Test
+    void anIdInOtherCapitalsNeitherErasesNorReplacesTheSeed() throws IOException {
+        SeedFiles twin = new SeedFiles(seeds, "pOLL"); // the same files on macOS and Windows
+
+        twin.erase();
+        assertThatThrownBy(() -> twin.create(NOTES)).hasMessageContaining("only in capitals");
+
+        assertThat(twin.exist()).isFalse();
+        assertThat(seeds.resolve("Poll.seed")).hasContent(seed);
+    }
+
+    @Test
     void anIdCannotNameAnotherDirectory() {
         assertThatThrownBy(() -> new SeedFiles(seeds, "../node")).isInstanceOf(AuditFailure.class);
     }
