@@ -140,7 +140,8 @@ record AnchorSettings(NodeSettings settings) {
         return name.substring(Math.max(0, name.length() - Anchors.MAX_NAME));
     }
 
-    private static URI address(String text) {
+    /** Unlike {@link URI#create}, it does not repeat a malformed address. */
+    static URI address(String text) {
         try {
             URI address = new URI(text);
             if (address.getHost() == null) {

@@ -24,7 +24,7 @@ record PollSettings(NodeSettings settings) {
         if (settings.flag(Setting.TRUSTEE)) {
             node.service(new Trustee(settings::client, settings.file(SEEDS)));
         }
-        List<URI> others = settings.each(Setting.OTHER_RELAYS, URI::create);
+        List<URI> others = settings.each(Setting.OTHER_RELAYS, AnchorSettings::address);
         if (settings.flag(Setting.RELAY)) {
             Relay relay = settings.read(Setting.OTHER_RELAYS, text -> new Relay(settings::client, others));
             node.service(relay);

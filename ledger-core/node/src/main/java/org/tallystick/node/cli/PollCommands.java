@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
 import org.tallystick.ballot.PollExport;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.contract.Call;
@@ -17,6 +20,8 @@ import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Propose;
 import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
+import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.ContractId;
@@ -29,18 +34,66 @@ import picocli.CommandLine.Parameters;
 
 /** The commands of a poll's organiser. Codes are made where the command is typed, and no node ever reads them. */
 final class PollCommands {
+    /** The bound of a call in a proposal; see {@link org.tallystick.contract.EncodedCall}. */
+    private static final int MAX_CALL_BYTES = 3_072;
+
     private PollCommands() {}
 
     /** The calls with which the governors themselves organise a poll. */
     static List<Call<?>> proposal(RunningNode node, Path termsFile, Path listFile) throws IOException {
         requireContract(node);
         Terms terms = PollFiles.readTerms(termsFile, PollFiles.readList(listFile));
+        int size = node.ledger()
+                .state()
+                .codec(Propose.class)
+                .encode(new Propose(terms))
+                .size();
+        if (size > MAX_CALL_BYTES) {
+            throw Exit.USAGE.because("these terms take " + size + " bytes, and a proposal of the governors holds "
+                    + MAX_CALL_BYTES + "; shorten the texts, or let an office propose the poll by an order");
+        }
         AccessContract.Holder governors =
                 new AccessContract.Holder(Poll.ORGANISER, GovernanceContract.ACCOUNT, terms.organiser());
         return List.of(new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED), new Propose(terms));
     }
 
-    private static void requireContract(RunningNode node) {
+    /**
+     * Throws if a proposal would lower the limits below what an unfinished poll needs. A node without the contract cannot tell.
+     *
+     * @param outcome what has not happened then, for the message
+     */
+    static void requireRoomForPolls(Ledger ledger, Preview preview, String outcome) {
+        ContractId contract = new Poll().id();
+        if (preview.validators().isEmpty()
+                || !ledger.state().schemas().containsKey(contract.name())
+                || ledger.state().codec(contract).isEmpty()) {
+            return;
+        }
+        List<String> broken = unfinished(ledger).stream()
+                .map(head -> ledger.query(new TermsOf(head.poll())).join())
+                .filter(terms -> Poll.fits(terms, ledger.config().parameters())
+                        && !Poll.fits(terms, preview.validators().get().config().parameters()))
+                .map(Terms::poll)
+                .toList();
+        if (!broken.isEmpty()) {
+            throw Exit.REJECTED.because(
+                    outcome + ", as these limits are too low for unfinished polls. Wait for the end of:", broken);
+        }
+    }
+
+    static List<Head> unfinished(Ledger ledger) {
+        List<Head> heads = new ArrayList<>();
+        List<Head> page;
+        do {
+            page = ledger.query(new Unfinished(
+                            heads.isEmpty() ? "" : heads.get(heads.size() - 1).poll()))
+                    .join();
+            heads.addAll(page);
+        } while (page.size() == Poll.MAX_PAGE);
+        return heads;
+    }
+
+    static void requireContract(RunningNode node) {
         ContractId poll = new Poll().id();
         if (!node.ledger().state().schemas().containsKey(poll.name())) {
             throw Exit.CONTRACTS.because(
@@ -51,7 +104,7 @@ final class PollCommands {
         }
     }
 
-    private static void requirePoll(RunningNode node, String poll) {
+    static void requirePoll(RunningNode node, String poll) {
         requireContract(node);
         if (node.ledger().query(new HeadOf(poll)).join().isEmpty()) {
             throw Exit.REJECTED.because("the ledger has no such poll; its proposal may still need votes");

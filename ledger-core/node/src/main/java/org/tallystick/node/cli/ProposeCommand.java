@@ -179,6 +179,7 @@ final class ProposeCommand implements Remote {
         if (preview.obstacle().isPresent()) {
             throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
         }
+        PollCommands.requireRoomForPolls(ledger, preview, "nothing was proposed");
         return preview;
     }
 

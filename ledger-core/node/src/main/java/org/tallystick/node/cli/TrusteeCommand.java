@@ -15,10 +15,13 @@ import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
-import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;
+import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Seat;
 import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
+import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
@@ -49,33 +52,26 @@ final class TrusteeCommand implements Remote {
         Ledger ledger = node.ledger();
         Trustee trustee = ledger.service(Trustee.class)
                 .orElseThrow(() -> Exit.USAGE.because("this node is no trustee; set trustee=true, and restart it"));
-        if (!ledger.state().schemas().containsKey(new Poll().id().name())) {
-            throw Exit.CONTRACTS.because(
-                    "this ledger has no polls; a governor adds them with tallystick propose polls");
-        } else if (poll == null && approved != null) {
+        PollCommands.requireContract(node);
+        if (poll == null && approved != null) {
             throw Exit.USAGE.because("give the id of the poll; tallystick trustee lists them");
         } else if (poll == null) {
             return list(ledger, trustee.warnings());
         }
+        PollCommands.requirePoll(node, poll);
         Terms terms = ledger.query(new TermsOf(poll)).join();
-        return approved == null ? show(ledger, terms) : approve(node, terms);
+        return approved == null ? show(node, terms) : approve(node, terms);
     }
 
     private static Reply list(Ledger ledger, List<String> warnings) {
         StringJoiner text = new StringJoiner("\n").setEmptyValue("There is no unfinished poll.");
         List<Object> polls = new ArrayList<>();
-        List<Head> page;
-        String after = "";
-        do {
-            page = ledger.query(new Unfinished(after)).join();
-            for (Head head : page) {
-                after = head.poll();
-                Terms terms = ledger.query(new TermsOf(after)).join();
-                List<String> missing = withoutConsent(ledger, terms);
-                text.add(after + " " + SafeText.quote(terms.name()) + ": " + standing(head, missing));
-                polls.add(object("poll", after, "phase", head.phase(), "withoutConsent", missing));
-            }
-        } while (page.size() == Poll.MAX_PAGE);
+        for (Head head : PollCommands.unfinished(ledger)) {
+            Terms terms = ledger.query(new TermsOf(head.poll())).join();
+            text.add(head.poll() + " " + SafeText.quote(terms.name()) + ": " + standing(ledger, head, terms));
+            polls.add(object(
+                    "poll", head.poll(), "phase", head.phase(), "withoutConsent", withoutConsent(ledger, terms)));
+        }
         warnings.forEach(text::add);
         return Reply.of(warnings.isEmpty() ? Exit.OK : Exit.ATTENTION, text.toString())
                 .with("polls", polls)
@@ -83,17 +79,35 @@ final class TrusteeCommand implements Remote {
     }
 
     /** The hash is computed here, from the terms that are shown. */
-    private Reply show(Ledger ledger, Terms terms) {
+    private Reply show(RunningNode node, Terms terms) {
+        Ledger ledger = node.ledger();
         Head head = ledger.query(new HeadOf(poll)).join().orElseThrow();
         Hash hash = new Poll().hashOf(terms);
-        List<String> missing = withoutConsent(ledger, terms);
         String next =
                 head.phase().isPreparing() ? "\nTo approve:\ntallystick trustee " + poll + " --approve " + hash : "";
-        return Reply.ok(PollTermsText.of(terms) + "\n\nNow: " + standing(head, missing) + "." + next)
+        return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: " + standing(ledger, head, terms)
+                        + "." + next)
                 .with("poll", poll)
                 .with("terms", hash)
                 .with("phase", head.phase())
-                .with("withoutConsent", missing);
+                .with("withoutConsent", withoutConsent(ledger, terms));
+    }
+
+    /** A line for each consent. An office's is only as good as the grant of its role, so the reader sees who has decided. */
+    private String consents(RunningNode node) {
+        Governance governance = node.governance().governance();
+        AccountId own = node.settings().client(node.ledger()).id();
+        StringBuilder lines = new StringBuilder();
+        for (Seat seat : node.ledger().query(new SeatsOf(poll)).join()) {
+            String decider =
+                    governance.find(seat.decidedBy()).map(Governor::name).equals(Optional.of(seat.organisation()))
+                            ? "its governor"
+                            : "the account " + seat.decidedBy();
+            String service = seat.service().equals(own) ? "this node" : "the account " + seat.service();
+            lines.append(
+                    SafeText.line(seat.organisation()) + " has consented by " + decider + ", for " + service + ".\n");
+        }
+        return lines.toString();
     }
 
     private Reply approve(RunningNode node, Terms terms) {
@@ -109,7 +123,7 @@ final class TrusteeCommand implements Remote {
                 .filter(terms.trustees()::contains)
                 .orElseThrow(() ->
                         Exit.REJECTED.because("nothing was sent, as only the governor of one of the trustees consents: "
-                                + SafeText.line(String.join(", ", terms.trustees()))));
+                                + names(terms.trustees())));
         AccountId service = node.settings().client(node.ledger()).id();
         if (!service.equals(signer.id())
                 && !organisationOf(service, node.ledger()).equals(Optional.of(organisation))) {
@@ -135,12 +149,32 @@ final class TrusteeCommand implements Remote {
         return missing;
     }
 
-    private static String standing(Head head, List<String> withoutConsent) {
+    /** The trustees that the first incomplete step of the present attempt waits for. */
+    private static List<String> awaited(Ledger ledger, Head head, Terms terms) {
+        for (Step step : List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
+            List<String> silent = new ArrayList<>(terms.trustees());
+            ledger.query(new MessagesOf(head.poll(), head.attempt(), step))
+                    .join()
+                    .forEach(message -> silent.remove(terms.trustees().get(message.trustee() - 1)));
+            if (!silent.isEmpty()) {
+                return silent;
+            }
+        }
+        return List.of();
+    }
+
+    private static String standing(Ledger ledger, Head head, Terms terms) {
         return switch (head.phase()) {
-            case PROPOSED -> "waits for the consent of " + SafeText.line(String.join(", ", withoutConsent));
-            case CEREMONY -> "the trustees make the key, attempt " + head.attempt() + " of " + Poll.MAX_ATTEMPTS;
+            case PROPOSED -> "waits for the consent of " + names(withoutConsent(ledger, terms));
+            case CEREMONY ->
+                "the trustees make the key; attempt " + head.attempt() + " of " + Poll.MAX_ATTEMPTS + " waits for "
+                        + names(awaited(ledger, head, terms));
             case KEYED -> "has its key, and " + head.listed() + " credentials so far";
             default -> head.phase() + ", with " + head.turnout() + " ballots";
         };
+    }
+
+    private static String names(List<String> organisations) {
+        return SafeText.line(String.join(", ", organisations));
     }
 }

@@ -142,6 +142,7 @@ final class VoteCommand implements Remote {
 
     private void requireFitToApprove(RunningNode node, Preview preview) {
         ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
+        PollCommands.requireRoomForPolls(node.ledger(), preview, "no vote was sent");
         List<String> differences =
                 comparison(node, preview).map(JarComparison::differences).orElse(List.of());
         if (!differences.isEmpty()) {
