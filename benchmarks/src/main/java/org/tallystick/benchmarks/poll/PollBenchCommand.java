@@ -61,7 +61,20 @@ public final class PollBenchCommand implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
     private Path json;
 
-    private PollBenchCommand() {}
+    private final Launcher launcher;
+
+    /** Runs a command in a directory, and waits for it. */
+    interface Launcher {
+        TimedRun run(Path directory, List<String> command) throws IOException, InterruptedException;
+    }
+
+    private PollBenchCommand() {
+        this(TimedRun::of);
+    }
+
+    PollBenchCommand(Launcher launcher) {
+        this.launcher = launcher;
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -92,13 +105,18 @@ public final class PollBenchCommand implements Callable<Integer> {
 
     private int compare(Path copy) throws IOException, InterruptedException {
         Path directory = copy.getParent();
+        TimedRun version = launcher.run(directory, List.of("belenios-tool", "--version"));
+        if (version.status() != 0) {
+            throw new IOException(
+                    "belenios-tool must be on the PATH: " + version.output().strip());
+        }
         String program = Checkout.root().resolve("ledger-core/node/tallystick").toString();
-        TimedRun.of(directory, List.of(program, "--help")); // builds the program, if it has changed
+        launcher.run(directory, List.of(program, "--help")); // builds the program, if it has changed
         double[] ours = new double[runs];
         double[] theirs = new double[runs];
         for (int turn = 0; turn < runs; turn++) {
-            TimedRun our = TimedRun.of(directory, List.of(program, "verify-poll", copy.toString()));
-            TimedRun their = TimedRun.of(directory, REFERENCE);
+            TimedRun our = launcher.run(directory, List.of(program, "verify-poll", copy.toString()));
+            TimedRun their = launcher.run(directory, REFERENCE);
             if (our.status() != 0 || their.status() != 0) {
                 say("Not both accept the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
                 return ExitStatus.FAILED;
@@ -107,10 +125,7 @@ public final class PollBenchCommand implements Callable<Integer> {
             theirs[turn] = their.processorSeconds();
             say("turn %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
         }
-        String version = TimedRun.of(directory, List.of("belenios-tool", "--version"))
-                .output()
-                .strip();
-        return report(version, Median.of(ours), Median.of(theirs));
+        return report(version.output().strip(), Median.of(ours), Median.of(theirs));
     }
 
     private int report(String version, double ours, double theirs) throws IOException {
