@@ -68,8 +68,8 @@ record Questions(Town town) {
     /** Complaints first. They have their own bound, so that neither kind pushes the other out. */
     List<QuestionView> waiting(int max) {
         return Stream.of(true, false)
-                .flatMap(isComplaint ->
-                        town.dossiers().lookup(Inquiry.BY_OPEN, isComplaint, 0, max).versions().stream())
+                .flatMap(
+                        isComplaint -> town.dossiers().lookup(Inquiry.BY_OPEN, isComplaint, 0, max).versions().stream())
                 .map(question -> view(question, true))
                 .toList();
     }
