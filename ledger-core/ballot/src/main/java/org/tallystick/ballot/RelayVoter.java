@@ -10,13 +10,16 @@ import java.util.function.Predicate;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.internal.record.BallotMaker;
 import org.tallystick.ballot.internal.record.LedgerRecord;
+import org.tallystick.ballot.internal.relay.ProvingRelay;
+import org.tallystick.ballot.internal.relay.ProvingRelay.Listing;
+import org.tallystick.ballot.internal.relay.ProvingRelay.Proven;
 import org.tallystick.ballot.internal.relay.RelayLink;
-import org.tallystick.ballot.internal.relay.RelayLink.Proven;
 import org.tallystick.ballot.internal.relay.VoterCodes;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.Vote;
 import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.contracts.poll.internal.BallotBox;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
@@ -32,10 +35,12 @@ import org.tallystick.proof.LightClient;
  * <p>Immutable. Methods block, for at most 15 seconds a request, and throw {@link IOException} when no relay gives a valid proof.
  */
 public final class RelayVoter {
-    private final List<RelayLink> relays;
-    private final LightClient ledger;
+    private final List<ProvingRelay> relays;
 
-    /** A ballot is not recorded. That is proven for {@link Verdict#ALREADY_USED}, and else the word of all relays that answer. */
+    /**
+     * A ballot is not recorded. {@link Verdict#NOT_OPEN_YET}, {@link Verdict#CLOSED} and {@link Verdict#TOO_MANY_TRIES} are the word
+     * of all relays that answer; every other verdict is proven, or checked here.
+     */
     public static final class RefusedBallotException extends LedgerException {
         private static final long serialVersionUID = 1L;
 
@@ -52,8 +57,8 @@ public final class RelayVoter {
         }
     }
 
-    private interface Request<T> {
-        T askAt(RelayLink relay) throws IOException;
+    private interface Request<R, T> {
+        T askAt(R relay) throws IOException;
     }
 
     /**
@@ -63,8 +68,11 @@ public final class RelayVoter {
      * @param ledger trusts the genesis or a checkpoint of the poll's ledger
      */
     public RelayVoter(List<URI> gateways, LightClient ledger) {
-        this.relays = linksTo(gateways);
-        this.ledger = ledger;
+        this(linksTo(gateways).stream().map(link -> link.checkedBy(ledger)).toList());
+    }
+
+    RelayVoter(List<ProvingRelay> relays) {
+        this.relays = relays;
     }
 
     private static List<RelayLink> linksTo(List<URI> gateways) {
@@ -88,16 +96,26 @@ public final class RelayVoter {
     /** Head, terms and election of a poll. A relay can prove an old state, so all are asked until one proves an election. */
     public Overview prove(String poll) throws IOException {
         return best(
-                relay -> relay.overview(poll, ledger),
-                overview -> overview.election().isPresent());
+                relay -> relay.overview(poll), overview -> overview.election().isPresent());
     }
 
-    /** The row of a code; empty if it is not listed. All relays are asked until one proves a vote. */
+    /**
+     * The row of a code; empty if the poll has opened without it. All relays are asked until one proves a vote, since a row without
+     * one may be out of date.
+     */
     public Optional<Voter> find(String poll, String code) throws IOException {
         Bytes credential = VoterCodes.credentialOf(poll, code);
-        return best(
-                relay -> relay.voter(poll, credential, ledger),
-                row -> voteIn(row).isPresent());
+        return best(relay -> rowAt(relay, poll, credential), row -> voteIn(row).isPresent());
+    }
+
+    /** Before the election is fixed the list can be incomplete, so an absent row then shows nothing. */
+    private static Proven<Optional<Voter>> rowAt(ProvingRelay relay, String poll, Bytes credential) throws IOException {
+        Proven<Listing> proven = relay.listing(poll, credential);
+        Listing listing = proven.value();
+        if (listing.voter().isEmpty() && listing.head().lastEvent().isEmpty()) {
+            throw new IOException("a relay proves only a block at which the poll had not opened");
+        }
+        return new Proven<>(listing.voter(), proven.height());
     }
 
     /**
@@ -129,18 +147,20 @@ public final class RelayVoter {
      * @throws IOException if that is not known. It may still count: call this again with the same ballot
      */
     public Vote cast(Overview poll, Bytes ballot) throws IOException {
-        Hash tracker = trackerIn(electionOf(poll), ballot);
-        String id = poll.head().poll();
+        Election election = electionOf(poll);
+        Hash tracker = trackerIn(election, ballot);
         List<Verdict> verdicts = new ArrayList<>();
-        Request<Optional<Vote>> attempt = relay -> {
-            Verdict verdict = relay.cast(id, ballot);
-            verdicts.add(verdict);
-            return voteIn(relay.voter(id, Election.credential(ballot), ledger).value());
+        Request<ProvingRelay, Optional<Voter>> attempt = relay -> {
+            verdicts.add(relay.cast(election.uuid(), ballot));
+            return rowAt(relay, election.uuid(), Election.credential(ballot)).value();
         };
-        List<Optional<Vote>> rows = answers(relays, attempt, Optional::isPresent);
-        Optional<Vote> vote = rows.get(rows.size() - 1);
+        List<Optional<Voter>> rows =
+                answers(relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
+        Optional<Vote> vote = rows.get(rows.size() - 1)
+                .orElseThrow(() -> new RefusedBallotException(Verdict.NOT_LISTED))
+                .vote();
         if (vote.isEmpty()) {
-            if (verdicts.stream().distinct().count() == 1 && isRefusal(verdicts.get(0))) {
+            if (verdicts.stream().distinct().count() == 1 && isCredibleRefusal(verdicts.get(0), election, ballot)) {
                 throw new RefusedBallotException(verdicts.get(0));
             }
             throw new IOException("no relay proves that the ledger has the ballot; they answer " + verdicts);
@@ -150,10 +170,14 @@ public final class RelayVoter {
         return vote.get();
     }
 
-    /** The other verdicts either pass, or claim a row that would have been proven. */
-    private static boolean isRefusal(Verdict verdict) {
-        return !List.of(Verdict.RECORDED, Verdict.ALREADY_USED, Verdict.BUSY, Verdict.STOPPED)
-                .contains(verdict);
+    /** For a credential that is proven to be listed and unused. The other verdicts pass, or contradict that proof. */
+    private static boolean isCredibleRefusal(Verdict verdict, Election election, Bytes ballot) {
+        return switch (verdict) {
+            case NOT_OPEN_YET, CLOSED, TOO_MANY_TRIES -> true;
+            case FALSE_SIGNATURE, FALSE_PROOF ->
+                new BallotBox(Group.unmetered(), election).check(ballot).fault().isPresent();
+            default -> false;
+        };
     }
 
     private static Election electionOf(Overview poll) {
@@ -176,7 +200,7 @@ public final class RelayVoter {
     }
 
     /** The first proven value that suffices, or else that of the latest block. */
-    private <T> T best(Request<Proven<T>> request, Predicate<T> suffices) throws IOException {
+    private <T> T best(Request<ProvingRelay, Proven<T>> request, Predicate<T> suffices) throws IOException {
         return answers(relays, request, proven -> suffices.test(proven.value())).stream()
                 .reduce((best, next) -> suffices.test(next.value()) || next.height() > best.height() ? next : best)
                 .orElseThrow()
@@ -184,11 +208,11 @@ public final class RelayVoter {
     }
 
     /** The answers of the relays in turn, up to the first that suffices; at least one. */
-    private static <T> List<T> answers(List<RelayLink> relays, Request<T> request, Predicate<T> suffices)
+    private static <R, T> List<T> answers(List<R> relays, Request<R, T> request, Predicate<T> suffices)
             throws IOException {
         List<T> answers = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (RelayLink relay : relays) {
+        for (R relay : relays) {
             try {
                 T answer = request.askAt(relay);
                 answers.add(answer);

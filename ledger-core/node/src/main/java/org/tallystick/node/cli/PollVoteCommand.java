@@ -104,6 +104,9 @@ final class PollVoteCommand implements Local {
         Overview overview = voter.prove(poll);
         String questions =
                 inWords(overview.terms()) + "The poll is " + overview.head().phase() + ".\n";
+        if (overview.election().isEmpty()) { // its list may be incomplete
+            return Reply.of(Exit.NOT_READY, questions + "It has not opened, so the code was not looked up.");
+        }
         Optional<Voter> row = voter.find(poll, code);
         if (row.isEmpty()) {
             return Reply.of(Exit.REJECTED, questions + "The code is not on its list.")

@@ -85,12 +85,13 @@ class PollCommandsIT {
             atNode("propose poll terms.json list.txt", Exit.OK);
             assertThat(atNode("poll-list list.txt", Exit.OK)).contains("all 20 credentials");
             atNode("poll-export " + poll + " out", Exit.NOT_READY);
-            consentAndAwaitOpening(poll);
-            atNode("poll-export " + poll + " early", Exit.OK);
-
             String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
                     + " " + poll + " --ballot ";
+            assertThat(here(vote + ballot(), Exit.NOT_READY)).contains("2 A playground", "not looked up");
+            consentAndAwaitOpening(poll);
+            atNode("poll-export " + poll + " early", Exit.OK);
+
             assertThat(here(vote + ballot(), Exit.OK)).contains("2 A playground", "has not voted");
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
             String received = here(vote + ballot("none", "1,2"), Exit.OK);

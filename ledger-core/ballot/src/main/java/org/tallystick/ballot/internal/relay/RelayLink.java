@@ -14,6 +14,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contracts.poll.Poll;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Voter;
@@ -27,6 +29,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.proof.VerificationResult.Verified;
 
 /** The requests to one relay, which may be hostile. Whatever it does wrong is an {@link IOException}. Thread-safe. */
 public final class RelayLink {
@@ -38,9 +41,6 @@ public final class RelayLink {
     private final BoundedHttp http = new BoundedHttp("voter", MAX_ANSWER_BYTES, TIMEOUT);
     private final Poll contract = new Poll();
     private final URI gateway;
-
-    /** A value that held after the block of a height. */
-    public record Proven<T>(T value, long height) {}
 
     /** @param gateway the address without {@code /relay} */
     public RelayLink(URI gateway) {
@@ -60,30 +60,51 @@ public final class RelayLink {
         }
     }
 
-    public Proven<Overview> overview(String poll, LightClient ledger) throws IOException {
-        return prove(pathOf(poll) + "/record.proof", new OverviewOf(poll), ledger);
+    /** This relay, with a client that checks its proofs. */
+    public ProvingRelay checkedBy(LightClient ledger) {
+        return new ProvingRelay() {
+            @Override
+            public Proven<Overview> overview(String poll) throws IOException {
+                Verified proof = prove(pathOf(poll) + "/record.proof", ledger);
+                return new Proven<>(
+                        answer(proof, new OverviewOf(poll)),
+                        proof.proof().subject().height());
+            }
+
+            @Override
+            public Proven<Listing> listing(String poll, Bytes credential) throws IOException {
+                Verified proof = prove(pathOf(poll) + "/voters/" + credential.toHex(), ledger);
+                Optional<Voter> voter = answer(proof, new VoterOf(poll, credential)); // which demands the head
+                Head head = answer(proof, new HeadOf(poll)).orElseThrow();
+                return new Proven<>(
+                        new Listing(head, voter), proof.proof().subject().height());
+            }
+
+            @Override
+            public Verdict cast(String poll, Bytes ballot) throws IOException {
+                return RelayLink.this.cast(poll, ballot);
+            }
+        };
     }
 
-    public Proven<Optional<Voter>> voter(String poll, Bytes credential, LightClient ledger) throws IOException {
-        return prove(pathOf(poll) + "/voters/" + credential.toHex(), new VoterOf(poll, credential), ledger);
-    }
-
-    /** The relay's word on a ballot. An answer that is no verdict, such as a proxy's, is {@link Verdict#BUSY}. */
-    public Verdict cast(String poll, Bytes ballot) throws IOException {
+    Verdict cast(String poll, Bytes ballot) throws IOException {
         BoundedHttp.Answer answer =
                 http.post(address(pathOf(poll) + "/ballots"), "application/octet-stream", ballot.toArray());
         return answer.status() == HttpURLConnection.HTTP_OK ? Verdict.RECORDED : verdictIn(answer);
     }
 
-    private <T> Proven<T> prove(String path, Query<T> query, LightClient ledger) throws IOException {
+    private Verified prove(String path, LightClient ledger) throws IOException {
         VerificationResult result =
                 ledger.verify(get(path + "?since=" + ledger.trusted().config().epoch()));
-        if (!(result instanceof VerificationResult.Verified verified)) {
-            throw failure("has sent a false proof: " + ((VerificationResult.Rejected) result).message());
+        if (result instanceof VerificationResult.Rejected rejected) {
+            throw failure("has sent a false proof: " + rejected.message());
         }
+        return (Verified) result;
+    }
+
+    private <T> T answer(Verified proof, Query<T> query) throws IOException {
         try {
-            return new Proven<>(
-                    verified.answer(contract, query), verified.proof().subject().height());
+            return proof.answer(contract, query);
         } catch (ContractRevert | LedgerException e) {
             throw failure("has sent the proof of other rows");
         }

@@ -139,7 +139,7 @@ public final class RelayRoutes {
         return relay.cast(request.parameters().get("poll"), request.takeBytes()).thenApply(RelayRoutes::answer);
     }
 
-    private static HttpAnswer answer(Relay.Verdict verdict) {
+    static HttpAnswer answer(Relay.Verdict verdict) {
         if (verdict != Relay.Verdict.RECORDED) {
             throw problem(verdict);
         }

@@ -1,0 +1,25 @@
+package org.tallystick.ballot.internal.relay;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.contracts.poll.PollRecords.Head;
+import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.model.Bytes;
+
+/** A relay whose proofs are checked. Its rows are true, but may be of any earlier block. Methods block, and fail without a proof. */
+public interface ProvingRelay {
+    /** A value that held after the block of a height. */
+    record Proven<T>(T value, long height) {}
+
+    /** The row of a credential, if it has one, and the poll's head after the same block. */
+    record Listing(Head head, Optional<Voter> voter) {}
+
+    Proven<Overview> overview(String poll) throws IOException;
+
+    Proven<Listing> listing(String poll, Bytes credential) throws IOException;
+
+    /** Only the relay's word. An answer that is no verdict, such as a proxy's, is {@link Verdict#BUSY}. */
+    Verdict cast(String poll, Bytes ballot) throws IOException;
+}

@@ -1,0 +1,151 @@
+package org.tallystick.gateway.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.ballot.Relay;
+import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
+import org.tallystick.model.Amount;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.node.SoloLedger;
+
+/** The routes of a relay whose ledger has no poll yet, or not even the contract. {@code GatewayRelayIT} has them with polls. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RelayRoutesTest {
+    private final RelayingNode withContract = RelayingNode.of(new SoloLedger().contract(new Poll()));
+    private final RelayingNode without = RelayingNode.of(new SoloLedger());
+
+    private record RelayingNode(Ledger ledger, Relay relay, RelayRoutes routes) {
+        static RelayingNode of(SoloLedger solo) {
+            Ledger ledger = solo.open();
+            ledger.ready().join();
+            AccountClient account = ledger.account(MockSigner.numbered(1));
+            account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
+                    .join(); // proofs need a block
+            Relay relay = new Relay(node -> null, List.of(URI.create("https://Other.example:443/ledger/")));
+            relay.start(ledger);
+            return new RelayingNode(ledger, relay, new RelayRoutes(ledger, relay));
+        }
+
+        /** The body of the answer, or the status and reason of the problem. */
+        String ask(String method, String target) {
+            try {
+                RouteMatch match = new RouteTable(routes.routes(), new PageFiles(Optional.empty()))
+                        .match(TestRequests.head(method, RelayRoutes.PREFIX + target, Map.of()));
+                AuthorizedRequest request = TestRequests.anonymous(match.head());
+                request.progress().setBody(new byte[0]);
+                return ((HttpAnswer) match.route().handler().handle(request).join())
+                        .body()
+                        .toUtf8();
+            } catch (Exception e) {
+                return TestRequests.describe(HttpProblem.of(e));
+            }
+        }
+
+        void close() {
+            relay.close();
+            ledger.close();
+        }
+    }
+
+    @AfterAll
+    void close() {
+        withContract.close();
+        without.close();
+    }
+
+    @Test
+    void noRouteNeedsASignInOrABudgetAndNoneReadsTheStateOnAConnectionsThread() {
+        List<Route> routes = withContract.routes().routes();
+
+        assertThat(routes)
+                .allMatch(route -> route.servesAll() && route.path().toString().startsWith("/relay/"));
+        assertThat(routes)
+                .filteredOn(route -> route.isPublic() || route.worker() == RouteWorker.INLINE)
+                .extracting(Route::id)
+                .containsExactly("listOtherRelays", "getRelayLiveness", "getRelayReadiness");
+        assertThat(routes)
+                .filteredOn(route -> route.worker() == RouteWorker.BALLOTS)
+                .extracting(Route::id)
+                .containsExactly("castBallot");
+    }
+
+    /** Any other failure is logged, so a stranger could fill the disk with it. */
+    @ParameterizedTest
+    @CsvSource({
+        "POST, /polls/Referendum2345/ballots, 404 UNKNOWN_POLL",
+        "POST, /polls/LONG/ballots, 404 UNKNOWN_POLL",
+        "GET, /polls/Referendum2345/record.bel, 404 UNKNOWN_POLL",
+        "GET, /polls/%22%0D%0A/record.bel, 404 UNKNOWN_POLL",
+        "GET, /polls/Referendum2345/record.proof, 404 UNKNOWN_POLL",
+        "GET, /polls/Referendum2345/voters/00, 404 UNKNOWN_POLL",
+        "GET, /polls/Referendum2345/voters/0, 400 MALFORMED",
+        "GET, /v1/proofs/state/poll/LONG, 400 MALFORMED",
+        "GET, /v1/proofs/state/poll/00?since=-1, 400 MALFORMED",
+        "GET, /v1/proofs/schemas/poll?height=1, 400 MALFORMED",
+        "GET, /v1/proofs/state/token/00, 404 NOT_FOUND",
+        "GET, /v1/proofs/state/poll/..%2Ftoken%2F00, 400 MALFORMED",
+        "GET, /v1/proofs/schemas/token, 404 NOT_FOUND"
+    })
+    void aWrongRequestIsTheClientsFault(String method, String target, String problem) {
+        for (RelayingNode node : List.of(withContract, without)) {
+            assertThat(node.ask(method, target.replace("LONG", "ab".repeat(300))))
+                    .isEqualTo(problem);
+        }
+    }
+
+    @Test
+    void noParameterMakesTheNodeFail() {
+        List<String> targets = List.of(
+                "/polls?after=" + "a".repeat(33),
+                "/polls?after=%00%ED%A0%80",
+                "/v1/proofs/state/poll/00?since=2147483647",
+                "/v1/proofs/state/poll/00",
+                "/v1/proofs/schemas/poll");
+        for (RelayingNode node : List.of(withContract, without)) {
+            assertThat(targets).noneMatch(target -> node.ask("GET", target).startsWith("500"));
+        }
+    }
+
+    @Test
+    void itListsPollsOtherRelaysAndNoOtherContract() {
+        assertThat(withContract.ask("GET", "/v1/contracts")).contains("Propose").doesNotContain("token");
+        assertThat(without.ask("GET", "/v1/contracts")).isEqualToIgnoringWhitespace("{\"contracts\":[]}");
+        assertThat(without.ask("GET", "/polls")).isEqualToIgnoringWhitespace("{\"polls\":[]}");
+        assertThat(without.ask("GET", "/others")).contains("\"https://other.example/ledger/relay\"");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Verdict.class)
+    void onlyARecordedBallotIsASuccessAndOnlyAPassingRefusalAsksToSendAgain(Verdict verdict) {
+        String expected = switch (verdict) {
+            case RECORDED -> "ok";
+            case UNKNOWN_POLL -> "404 UNKNOWN_POLL";
+            case BUSY, STOPPED -> "503 " + verdict;
+            default -> "422 " + verdict;
+        };
+
+        assertThat(TestRequests.outcome(
+                        CompletableFuture.completedFuture(verdict).thenApply(RelayRoutes::answer)))
+                .isEqualTo(expected);
+    }
+}
