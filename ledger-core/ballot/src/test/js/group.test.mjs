@@ -27,6 +27,13 @@ test('multiples of the generator are the public keys that OpenSSL computes, with
   }
 });
 
+test('a table gives the same for even and odd scalars, the smallest and the largest', () => {
+  const plain = Element.decode(GENERATOR.times(77n).encode());
+  const scalars = [0n, 1n, 2n, 63n, 64n, 2n ** 252n - 1n, 2n ** 252n, ORDER - 2n, ORDER - 1n];
+  const multiplesOf = (/** @type {Element} */ element) => Element.encodeAll(scalars.map((k) => element.times(k)));
+  assert.deepEqual(multiplesOf(plain.withTable()), multiplesOf(plain));
+});
+
 test('the operations obey the laws of a group', () => {
   const element = GENERATOR.times(77n);
   assert.ok(sumOf([element, element, GENERATOR]).equals(GENERATOR.times(155n)));

@@ -68,7 +68,15 @@ export function claimsOf({ fingerprint }, credential, { min, max, blank }, parts
  * @param {Element[]} commitments
  */
 export function challengeOf(context, commitments) {
-  return hashToScalar(`${context}|${Element.encodeAll(commitments).join(',')}`);
+  return challengeOfEncoded(context, Element.encodeAll(commitments));
+}
+
+/**
+ * @param {string} context
+ * @param {string[]} commitments
+ */
+export function challengeOfEncoded(context, commitments) {
+  return hashToScalar(`${context}|${commitments.join(',')}`);
 }
 
 /**

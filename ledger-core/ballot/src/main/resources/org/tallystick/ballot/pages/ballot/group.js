@@ -16,6 +16,11 @@ const DIGITS = 64;
 const RADIX = 16;
 const DOUBLINGS_A_DIGIT = 4;
 
+/** With a table it is read as 43 digits of six bits. More bits would cost a ballot more for the table than they save. */
+const TABLE_BITS = 6n;
+const TABLE_RADIX = 2 ** Number(TABLE_BITS);
+const TABLE_PLACES = 43;
+
 const ENCODED_ELEMENT = /^[0-9a-f]{64}$/;
 const DECIMAL_SCALAR = /^(0|[1-9]\d{0,75})$/;
 
@@ -139,25 +144,55 @@ function toAffine(points) {
 /** @typedef {{sum: bigint, difference: bigint, product: bigint}} TableEntry a point as `addEntry` needs it */
 
 /**
- * Each entry is one power too large, and `surplus` takes all of these back. So no entry is the identity, whose small
- * coordinates would make a digit 0 quicker than the others.
- * @param {Point[]} powers
- * @returns {{surplus: Point, entries: TableEntry[]}} an entry for each place and digit of a scalar
+ * A table has the digits −63, −61, … 63 for each place. None is 0, whose identity has small coordinates and would be
+ * quicker than the others.
+ * @param {Point} point
+ * @returns {TableEntry[][]} by place, and then by digit
  */
-function tableOf(powers) {
+function tableOf(point) {
+  const positive = TABLE_RADIX / 2;
   const multiples = [];
-  for (const power of powers) {
+  let power = point;
+  for (let place = 0; place < TABLE_PLACES; place++) {
+    const step = double(power);
     multiples.push(power);
-    for (let digit = 1; digit < RADIX; digit++) {
-      multiples.push(add(multiples[multiples.length - 1], power));
+    for (let digit = 1; digit < positive; digit++) {
+      multiples.push(add(multiples[multiples.length - 1], step));
     }
+    power = add(multiples[multiples.length - 1], power);
   }
   const entries = toAffine(multiples).map(({ x, y }) => ({
     sum: y + x,
     difference: y - x,
     product: reduce(2n * curve.CURVE_D * x * y),
   }));
-  return { surplus: negate(powers.reduce(add)), entries };
+  return Array.from({ length: TABLE_PLACES }, (_, place) => {
+    const own = entries.slice(place * positive, (place + 1) * positive);
+    const negated = own.map(({ sum, difference, product }) => ({
+      sum: difference,
+      difference: sum,
+      product: -product,
+    }));
+    return [...negated.reverse(), ...own];
+  });
+}
+
+/**
+ * Odd digits give an odd number, so an even scalar gets the order added. If (k + 64^n − 1) / 2 has the plain digits u,
+ * then k has the digits 2u − 63.
+ * @param {TableEntry[][]} table of a point of the subgroup
+ * @param {bigint} scalar below the order
+ * @returns {Point}
+ */
+function multiplyByTable(table, scalar) {
+  const odd = scalar + ORDER * (1n - (scalar & 1n));
+  let rest = (odd + (1n << (TABLE_BITS * BigInt(TABLE_PLACES))) - 1n) >> 1n;
+  let total = curve.IDENTITY;
+  for (const entries of table) {
+    total = addEntry(total, entries[Number(BigInt.asUintN(Number(TABLE_BITS), rest))]);
+    rest >>= TABLE_BITS;
+  }
+  return { x: reduce(total.x), y: reduce(total.y), z: reduce(total.z), t: reduce(total.t) };
 }
 
 /**
@@ -264,14 +299,12 @@ export class Element {
 
   /** @param {bigint} scalar */
   #multiply(scalar) {
-    this.#powers ??= powersOf(this.#point);
-    if (!this.#wantsTable) {
-      return multiplyPowers(this.#powers, scalar);
+    if (this.#wantsTable) {
+      this.#table ??= tableOf(this.#point);
+      return multiplyByTable(this.#table, scalar);
     }
-    this.#table ??= tableOf(this.#powers);
-    const { surplus, entries } = this.#table;
-    const chosen = digitsOf(scalar).map((digit, place) => entries[place * RADIX + digit]);
-    return add(chosen.reduce(addEntry, curve.IDENTITY), surplus);
+    this.#powers ??= powersOf(this.#point);
+    return multiplyPowers(this.#powers, scalar);
   }
 }
 

@@ -1,13 +1,13 @@
 // Makes a voter's ballot. Every vote takes the same operations of the group, and gives the same number of bytes.
 import { check } from '../../js/client/errors.js';
 import { ballotBytes, ballotJson, signedHash } from './ballot.js';
-import { challengeOf, claimsOf, encodeCiphertexts, summedChoices } from './claims.js';
+import { challengeOf, challengeOfEncoded, claimsOf, encodeCiphertexts, summedChoices } from './claims.js';
 import { deriveCredential } from './codes.js';
 import { choiceCount, compactHash } from './election.js';
 import { GENERATOR, mod, randomScalar } from './group.js';
 
 /** @import { Answer, Proof } from './ballot.js' */
-/** @import { Claim } from './claims.js' */
+/** @import { Ciphertext, Claim } from './claims.js' */
 /** @import { Election, Question } from './election.js' */
 
 /** @typedef {number[]} Vote 0 or 1 for each choice of a question; the blank one comes first if there is one */
@@ -35,42 +35,81 @@ export function isAllowedVote(question, vote) {
 }
 
 /**
+ * The pair (r·G, r·key), which encrypts 0.
+ * @param {Election} election
+ * @param {bigint} randomness r
+ */
+function encryptZero({ key }, randomness) {
+  return { alpha: GENERATOR.times(randomness), beta: key.times(randomness) };
+}
+
+/**
  * The pair (r·G, r·key + m·G).
  * @param {Election} election
  * @param {bigint} randomness r
  * @param {bigint} message m
  */
-function encrypt({ key }, randomness, message) {
-  return { alpha: GENERATOR.times(randomness), beta: key.times(randomness).plus(GENERATOR.times(message)) };
+function encrypt(election, randomness, message) {
+  const { alpha, beta } = encryptZero(election, randomness);
+  return { alpha, beta: beta.plus(GENERATOR.times(message)) };
+}
+
+/**
+ * The same for 0 or 1, with one multiplication less. It computes both.
+ * @param {Election} election
+ * @param {Opening} opening
+ */
+function encryptChoice(election, { value, randomness }) {
+  const { alpha, beta } = encryptZero(election, randomness);
+  return { alpha, beta: [beta, beta.plus(GENERATOR)][value] };
 }
 
 /**
  * The prover knows what each ciphertext holds, so the true case and the simulated ones share one formula: with a random
  * w and challenge c, the commitments encrypt (held − claimed)·c with w, and the response is w − r·c. That is distributed
  * as in the specification. In a true case the commitments do not depend on c, so its challenge can be set afterwards.
+ * Exactly one case of each claim is treated as true, so the work is the same for every vote.
  * @param {Election} election
  * @param {Opening[]} parts
  * @param {Claim} claim
- * @returns {Promise<Proof[]>}
  */
-async function prove(election, parts, { context, cases }) {
+function beginProof(election, parts, { context, cases }) {
   const drafts = cases.map(({ part, value }) => ({
     randomness: parts[part].randomness,
     error: BigInt(parts[part].value - value),
     nonce: randomScalar(),
     challenge: randomScalar(),
   }));
-  const commitments = drafts.flatMap(({ nonce, error, challenge }) => {
-    const { alpha, beta } = encrypt(election, nonce, error * challenge);
-    return [alpha, beta];
-  });
-  const total = await challengeOf(context, commitments);
-  const missing = drafts.reduce((rest, { challenge }) => rest - challenge, total);
   const trueCase = drafts.map(({ error }) => error).lastIndexOf(0n);
-  return drafts.map((draft, index) => {
-    const challenge = mod(draft.challenge + missing * BigInt(index === trueCase));
-    return { challenge, response: mod(draft.nonce - draft.randomness * challenge) };
-  });
+  const commitments = drafts.map(({ nonce, error, challenge }, index) =>
+    index === trueCase ? encryptZero(election, nonce) : encrypt(election, nonce, error * challenge),
+  );
+
+  /**
+   * @param {Ciphertext[]} encoded the commitments
+   * @returns {Promise<Proof[]>}
+   */
+  async function finish(encoded) {
+    const texts = encoded.flatMap(({ alpha, beta }) => [alpha, beta]);
+    const missing = drafts.reduce((rest, { challenge }) => rest - challenge, await challengeOfEncoded(context, texts));
+    return drafts.map((draft, index) => {
+      const challenge = mod(draft.challenge + missing * BigInt(index === trueCase));
+      return { challenge, response: mod(draft.nonce - draft.randomness * challenge) };
+    });
+  }
+  return { commitments, finish };
+}
+
+/**
+ * Proves all claims together, so that one inversion encodes their commitments.
+ * @param {Election} election
+ * @param {Opening[]} parts
+ * @param {Claim[]} claims
+ */
+function prove(election, parts, claims) {
+  const begun = claims.map((claim) => beginProof(election, parts, claim));
+  const encoded = encodeCiphertexts(begun.flatMap(({ commitments }) => commitments));
+  return Promise.all(begun.map(({ commitments, finish }) => finish(encoded.splice(0, commitments.length))));
 }
 
 /**
@@ -86,12 +125,11 @@ async function makeAnswer(election, credential, question, vote) {
     value: first.value + second.value,
     randomness: first.randomness + second.randomness,
   }));
-  const parts = [...choices, sum];
-  const encrypted = encodeCiphertexts(parts.map((part) => encrypt(election, part.randomness, BigInt(part.value))));
-  const proofs = [];
-  for (const claim of claimsOf(election, credential, question, encrypted)) {
-    proofs.push(await prove(election, parts, claim));
-  }
+  const encrypted = encodeCiphertexts([
+    ...choices.map((choice) => encryptChoice(election, choice)),
+    encrypt(election, sum.randomness, BigInt(sum.value)),
+  ]);
+  const proofs = await prove(election, [...choices, sum], claimsOf(election, credential, question, encrypted));
   return { choices: encrypted.slice(0, choices.length), proofs };
 }
 
