@@ -34,7 +34,9 @@ function relaysOf(t, ...madeUp) {
   t.mock.method(globalThis, 'fetch', async (/** @type {string} */ url, /** @type {RequestInit} */ { body }) => {
     requests.push(`${url} ${body}`);
     const answer = await madeUp[parseInt(url)].answer?.();
-    return { json: async () => answer };
+    // A real Response could take longer than these relays' patience.
+    const chunks = [Buffer.from(JSON.stringify(answer ?? null))];
+    return { body: { getReader: () => ({ read: async () => ({ value: chunks.pop() }), cancel() {} }) } };
   });
   /** @type {any} */
   const connectTo = async (/** @type {string} */ url, /** @type {any} */ { acceptRecoveries = [] }) => ({
@@ -86,11 +88,24 @@ test('a typed code finds its poll, although one relay hides it and lists nonsens
   const { credential } = await deriveCredential(UUID, CODE);
   const hiding = { height: 4, answer: () => ({ polls: ['../x', 7, `${UUID}2`] }) };
   /** @type {MadeUpRelay} */
-  const honest = { answer: () => ({ polls: [UUID] }), row: (_, key) => (key.credential === credential ? {} : null) };
+  const honest = {
+    answer: () => ({ polls: [UUID] }),
+    row: (table, key) => (table === 'heads' || key.credential === credential ? {} : null),
+  };
   const { relays } = relaysOf(t, hiding, honest);
   assert.deepEqual(await relays.listPolls(), [`${UUID}2`, UUID]);
   assert.equal(await relays.findPoll(CODE), UUID);
   assert.equal(await relays.findPoll(CODE.toUpperCase()), undefined);
+});
+
+test('a further relay that invents polls costs one question, and an answer that is too long is none', async (t) => {
+  const inventing = { answer: () => ({ polls: [UUID, ...Array.from('23456789', (digit) => UUID + digit)] }) };
+  const { relays, requests } = relaysOf(t, { answer: () => ({ polls: [UUID] }) }, inventing);
+  assert.deepEqual(await relays.listPolls(), [UUID]);
+  assert.deepEqual(requests.slice(2), ['0 heads', '1 heads']);
+
+  const talkative = { answer: () => ({ polls: [], more: ' '.repeat(1 << 20) }) };
+  await assert.rejects(relaysOf(t, talkative).relays.listPolls(), { reason: 'UNREACHABLE' });
 });
 
 test('a typed code that the first relay has does not wait for a silent one', async (t) => {

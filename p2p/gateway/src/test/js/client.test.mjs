@@ -217,3 +217,17 @@ test('a gateway that refuses its own time is asked twice, and one that shows no 
   await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
   assert.equal(gateway.refusals, 3);
 });
+
+test('an endless answer is given up', async (context) => {
+  const megabyte = new Uint8Array(1 << 20);
+  let isCancelled = false;
+  const endless = new ReadableStream({
+    pull: (stream) => stream.enqueue(megabyte),
+    cancel() {
+      isCancelled = true;
+    },
+  });
+  const { client } = await clientWith(context, new Response(endless));
+  await assert.rejects(client.get('/v1/status'), { reason: 'UNREACHABLE' });
+  assert.ok(isCancelled);
+});

@@ -1,7 +1,7 @@
 // What a page asks of the relays of a ledger. It believes only proofs, so a relay can withhold, but never deceive.
 import { fromHex } from '../../js/client/bytes.js';
 import { connect } from '../../js/client/client.js';
-import { pause } from '../../js/client/connection.js';
+import { pause, readJson } from '../../js/client/connection.js';
 import { LedgerError, check, checkProven } from '../../js/client/errors.js';
 import { deriveCredential } from './codes.js';
 import { readElection, toCompact } from './election.js';
@@ -35,6 +35,7 @@ const PATIENCE = { answer: 12_000, retry: 2_000 };
 const ROUNDS = 3;
 const MAX_RELAYS = 16;
 const MAX_POLLS = 1_000;
+const MAX_ANSWER_BYTES = 1 << 20;
 const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
 /** Refusals that sending again does not mend. They are a relay's word, so they count only if no relay says otherwise. */
@@ -116,14 +117,28 @@ export class Relays {
   }
 
   /**
-   * The ids that any relay lists. They are hints: prove each.
+   * The ids that any relay lists. They are hints: prove each. What a further relay adds to the list of the first counts
+   * only up to its first invention, so that it cannot keep a page busy.
    * @returns {Promise<string[]>}
    * @throws {LedgerError} UNREACHABLE
    */
   async listPolls() {
-    const lists = await fulfilled(this.#urls.map((url) => ask(`${url}/polls`, this.#patience)));
-    const ids = lists.flatMap(({ polls }) => (Array.isArray(polls) ? polls.slice(0, MAX_POLLS) : []));
-    return [...new Set(ids.filter(isPollId))];
+    const listAt = async (/** @type {string} */ url, /** @type {number} */ place) => {
+      const { polls } = await ask(`${url}/polls`, this.#patience);
+      return { place, polls: Array.isArray(polls) ? polls.slice(0, MAX_POLLS).filter(isPollId) : [] };
+    };
+    const isProved = (/** @type {string} */ poll) => this.proveRow('heads', { poll }).then(exists, () => false);
+    /** @type {Set<string>} */
+    const ids = new Set();
+    for (const { place, polls } of await fulfilled(this.#urls.map(listAt))) {
+      for (const poll of polls) {
+        if (place > 0 && !ids.has(poll) && !(await isProved(poll))) {
+          break;
+        }
+        ids.add(poll);
+      }
+    }
+    return [...ids];
   }
 
   /**
@@ -337,7 +352,7 @@ function ask(url, patience, body) {
   /** @type {RequestInit} */
   const options = { credentials: 'omit', cache: 'no-store', redirect: 'error', referrerPolicy: 'no-referrer' };
   const answer = fetch(url, { ...options, method: body ? 'POST' : 'GET', body })
-    .then(async (response) => ({ ...(await response.json()) }))
+    .then(async (response) => ({ ...(await readJson(response, MAX_ANSWER_BYTES)) }))
     .catch((cause) => Promise.reject(new LedgerError('UNREACHABLE', `${url} does not answer`, { cause })));
   return inTime(answer, url, patience);
 }

@@ -1,5 +1,5 @@
 // HTTP requests to a gateway: signing in, telling its problems from a proxy's pages, and waiting for a node that is behind.
-import { U64, sizedText, tag, uint } from './bytes.js';
+import { U64, join, sizedText, tag, uint } from './bytes.js';
 import { LedgerError } from './errors.js';
 import { signWithAll } from './keys.js';
 
@@ -37,6 +37,9 @@ const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 
 /** Why a gateway refuses a token that was signed by a wrong clock. */
 const CLOCK_REASONS = ['EXPIRED', 'VALID_TOO_LONG'];
+
+/** As the largest proof file. */
+const MAX_ANSWER_BYTES = 64 << 20;
 
 const UNAUTHORIZED = 401;
 const REQUEST_TIMEOUT = 408;
@@ -91,6 +94,37 @@ export function notFromGateway({ status, type, url }) {
   const isRefusal = status >= 400 && status < 500 && status !== REQUEST_TIMEOUT && status !== TOO_MANY_REQUESTS;
   const message = `${isRedirect ? 'a redirect' : `status ${status}`} for ${url} is not from a gateway`;
   return new LedgerError(isRedirect || isRefusal ? 'PROXY_REJECTED' : 'UNREACHABLE', message, { status });
+}
+
+/**
+ * The body of an answer. A dishonest gateway could fill a phone's memory with an endless one.
+ * @param {Response} response
+ * @param {number} [maxBytes]
+ * @throws {LedgerError} TOO_LARGE
+ */
+async function readBytes({ body, url }, maxBytes = MAX_ANSWER_BYTES) {
+  const reader = body?.getReader();
+  const chunks = [];
+  let size = 0;
+  for (let next = await reader?.read(); next?.value; next = await reader?.read()) {
+    size += next.value.length;
+    if (size > maxBytes) {
+      await reader?.cancel();
+      throw new LedgerError('TOO_LARGE', `the answer of ${url} has more than ${maxBytes} bytes`);
+    }
+    chunks.push(next.value);
+  }
+  return join(chunks);
+}
+
+/**
+ * The JSON of an answer whose size is bounded.
+ * @param {Response} response
+ * @param {number} [maxBytes]
+ * @returns {Promise<any>}
+ */
+export async function readJson(response, maxBytes) {
+  return JSON.parse(new TextDecoder().decode(await readBytes(response, maxBytes)));
 }
 
 /**
@@ -263,7 +297,7 @@ export class Connection {
     if (response.ok && !contentType.startsWith('text/html')) {
       return response;
     }
-    const problem = await response.json().catch(() => null);
+    const problem = await readJson(response).catch(() => null);
     if (!contentType.startsWith('application/problem+json') || !problem?.reason) {
       throw notFromGateway(response);
     }
@@ -301,7 +335,7 @@ export class Connection {
    */
   async json(path, content) {
     const response = await this.#request(path, content);
-    return this.orUnreachable(response.json());
+    return this.orUnreachable(readJson(response));
   }
 
   /**
@@ -310,7 +344,7 @@ export class Connection {
    */
   async bytes(path) {
     const response = await this.#request(path);
-    return new Uint8Array(await this.orUnreachable(response.arrayBuffer()));
+    return this.orUnreachable(readBytes(response));
   }
 
   /**
@@ -319,7 +353,7 @@ export class Connection {
    */
   async health() {
     const response = await this.#send('/health/live', { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS) });
-    const report = await response.json().catch(() => null);
+    const report = await readJson(response).catch(() => null);
     if (report?.chainId) {
       return report;
     }
