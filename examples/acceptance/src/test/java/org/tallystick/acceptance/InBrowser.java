@@ -83,7 +83,9 @@ abstract class InBrowser {
         Object found = page.evaluate("""
             async () => (await axe.run({preload: false, resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
               .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
-              .concat(document.body.innerText.match(/undefined|\\[object|NaN|\\bnull\\b/) ?? [])""");
+              .concat(document.body.innerText.match(/undefined|\\[object|\\bnull\\b/) ?? [])
+              // A random code, id or tracker can have these three letters.
+              .concat(document.body.innerText.replace(/[\\w+\\/-]{20,}/g, '').match(/NaN/) ?? [])""");
         ((List<?>) found).forEach(violation -> errors.add(name + ": " + violation));
     }
 }

@@ -78,6 +78,13 @@ class TownVoteIT extends TownBrowser {
             }
             if (crypto.subtle) crypto.subtle.importKey = () => Promise.reject(new DOMException('', 'NotSupportedError'));""";
 
+    /** Presses the button, and waits for the ballot. That never leaves the page, so its code stays unused. */
+    private static final String MAKE_BALLOT = """
+            () => new Promise(made => {
+              window.fetch = (address, { body }) => new Promise(() => body && made());
+              document.querySelector('main .primary').click();
+            })""";
+
     private final PollDesk desk = new PollDesk(town);
     private final List<Request> requests = new ArrayList<>();
 
@@ -127,9 +134,10 @@ class TownVoteIT extends TownBrowser {
         look(page, RECEIVED, "vote-received");
         assertNoRequestHasACode();
 
-        page.evaluate("passTime()");
+        // The screenshot may scroll, which would start the timers again.
+        page.evaluate("() => { passTime(); window.passLastMinute = passTime; }");
         look(page, "Bent u er nog?", "vote-idle");
-        page.evaluate("passTime()");
+        page.evaluate("passLastMinute()");
         read(page, "Er gebeurde vijf minuten niets");
         assertThat(page.locator(".tracker").count()).isZero();
     }
@@ -267,12 +275,11 @@ class TownVoteIT extends TownBrowser {
 
     private double secondsForABallot() {
         Page page = filledIn(unusedCode(), "Voor", "Plan 1", "Plan 2", "Plan 3", "Plan 4", "Plan 5");
-        page.route(BALLOTS, neverAnswered -> {});
         CDPSession session = page.context().newCDPSession(page);
         session.send("Performance.enable", json("{timeDomain: threadTicks}"));
         session.send("Emulation.setCPUThrottlingRate", json("{rate: " + SLOWDOWN + "}"));
         double before = busySeconds(session);
-        page.waitForRequest(BALLOTS, () -> page.evaluate("document.querySelector('main .primary').click()"));
+        page.evaluate(MAKE_BALLOT);
         double taken = busySeconds(session) - before;
         page.context().close();
         return taken;
