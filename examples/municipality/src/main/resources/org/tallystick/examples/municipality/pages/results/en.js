@@ -49,7 +49,7 @@ export default {
 
   'origin.title': 'Where these figures come from',
   'origin.organiser': 'This poll is held by {name}.',
-  'origin.trustees': 'The key to the votes is divided among {names}. Only {threshold} of them together can use it.',
+  'origin.trustees': 'The key to the votes is divided among {names}. It takes {threshold} of them to use it.',
   'origin.proved': 'Your browser has checked that {names} signed for these figures, as of {time:moment}.',
   'origin.recovery': 'The proof leads over a recovery of the ledger after block {height}, which you have accepted.',
 

@@ -39,7 +39,7 @@ export default {
   'chart.option': 'Keuze',
   'chart.votes': 'Stemmen',
   'chart.blank': 'Blanco',
-  'chart.several': 'Een kiezer mocht tot {max} keuzes maken. Samen kunnen de delen dus meer dan 100% zijn.',
+  'chart.several': 'Een stemmer mocht tot {max} keuzes maken. Samen kunnen de delen dus meer dan 100% zijn.',
   'chart.winners': '{count} plannen winnen. Ze kosten {spent} van het budget van {amount}.',
   'chart.winners.one': '{count} plan wint. Het kost {spent} van het budget van {amount}.',
   'chart.rule':
@@ -51,7 +51,7 @@ export default {
   'origin.title': 'Waar deze cijfers vandaan komen',
   'origin.organiser': 'Deze peiling wordt gehouden door {name}.',
   'origin.trustees':
-    'De sleutel van de stemmen is verdeeld over {names}. Alleen {threshold} van hen samen kunnen hem gebruiken.',
+    'De sleutel van de stemmen is verdeeld over {names}. Er zijn er {threshold} nodig om hem te gebruiken.',
   'origin.proved':
     'Uw browser heeft gecontroleerd dat {names} voor deze cijfers tekenden, naar de stand van {time:moment}.',
   'origin.recovery': 'Het bewijs loopt via een herstel van het grootboek na blok {height}, dat u hebt aanvaard.',

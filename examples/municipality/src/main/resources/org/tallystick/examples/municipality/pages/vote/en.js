@@ -3,7 +3,7 @@ export default {
   'rule.exactly.one': 'Choose {count} answer.',
   'rule.atMost': 'Choose at most {count} answers.',
   'rule.atMost.one': 'Choose at most {count} answer.',
-  'rule.between': 'Choose from {min} to {max} answers.',
+  'rule.between': 'Choose at least {min} and at most {max} answers.',
   'ballot.cost': 'Costs {cost:money}',
   'ballot.budget':
     'The answers with the most votes win, as far as {budget:money} allows. Your own choices may cost more than that.',
@@ -28,33 +28,36 @@ export default {
   'promisedWhy.counted': 'The code in the letter shows that, also after the poll. It does not show the choice.',
   'promised.right': 'Everybody can check the result.',
   'promisedWhy.right': 'All locked votes are public, with proof that the result is their sum, one for each code.',
-  'limit.pressure': 'Voting without pressure.',
+  'limit.pressure': 'We cannot prevent pressure on a voter.',
   'limitWhy.pressure':
     'Any person who has the letter can vote with it. A voter can be watched, or can sell the letter or a proof of ' +
     'the choice. The first vote is final.',
-  'limit.device': 'A safe device and page.',
+  'limit.device': 'A device or a page can be unsafe.',
   'limitWhy.device':
     'A phone or computer with bad software can read or change a vote before it is locked. So can the organisation ' +
     'that serves the page, which is usually the municipality.',
-  'limit.registrar': 'Honest handling of the letters.',
+  'limit.registrar': 'The makers of the letters must be trusted.',
   'limitWhy.registrar':
     'The municipality and its printer know the codes. They could vote for another person, who would then see ' +
     '“already used”. They could also make extra codes. Until its list is destroyed at the close, the municipality ' +
     'could find out who has voted.',
-  'limit.forEver': 'Secrecy for ever.',
+  'limit.forEver': 'A vote may not stay secret for ever.',
   'limitWhy.forEver':
-    'The locked votes stay public. If enough organisations keep their part of the key and conspire, they can open ' +
-    'them; a future quantum computer could too. Then the only protection is that the list of names is destroyed, ' +
-    'and that no server has noted from which internet address a vote came.',
-  'limit.few': 'Secrecy if few people vote, or all choose the same.',
-  'limitWhy.few': 'The result then shows what a voter chose. The time at which each code was used is public.',
+    'The locked votes stay public. If enough organisations conspire, during the poll or later with a kept key, they ' +
+    'can open each vote. A future quantum computer could too. Then a vote stays secret only if no list or letter ' +
+    'ties its code to a name, and no server has noted from which internet address it came.',
+  'limit.few': 'The result can give a vote away.',
+  'limitWhy.few':
+    'That happens if few people vote, or all choose the same. The time at which each code was used is public.',
 
   'page.name': 'Vote',
   'page.otherLanguage': 'Nederlands',
   'page.keepsNothing':
     'This page keeps nothing on this device, and never sends your code. ' +
     'The browser’s history may keep the link of a scanned letter.',
-  'idle.warning': 'Are you still there? In one minute this page erases your code and your choices.',
+  'idle.warning':
+    'Are you still there? In one minute this page erases your code and your choices. A vote that was received stays ' +
+    'valid.',
   'idle.stay': 'I am still here',
 
   'code.title': 'Vote with your letter',
@@ -87,7 +90,7 @@ export default {
 
   'standing.received': 'Your vote is received',
   'explanation.received':
-    'Thank you. Keep your letter: after {closes:moment} the same code shows that your vote was counted.',
+    'Thank you. Keep your letter: after {closes:moment} the same code shows whether your vote was counted.',
   'standing.otherBallot': 'This code was already used',
   'explanation.otherBallot':
     'The vote that you have just made does not count. An earlier vote with this code does: the first one is final.',

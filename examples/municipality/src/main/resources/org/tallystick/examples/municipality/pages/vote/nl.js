@@ -3,7 +3,7 @@ export default {
   'rule.exactly.one': 'Kies {count} antwoord.',
   'rule.atMost': 'Kies hoogstens {count} antwoorden.',
   'rule.atMost.one': 'Kies hoogstens {count} antwoord.',
-  'rule.between': 'Kies {min} tot en met {max} antwoorden.',
+  'rule.between': 'Kies minstens {min} en hoogstens {max} antwoorden.',
   'ballot.cost': 'Kost {cost:money}',
   'ballot.budget':
     'De antwoorden met de meeste stemmen winnen, zolang ze passen in {budget:money}. Uw eigen keuze mag meer kosten.',
@@ -29,33 +29,37 @@ export default {
   'promised.right': 'Iedereen kan de uitslag controleren.',
   'promisedWhy.right':
     'Alle stemmen zijn openbaar, op slot. Er is bewijs dat de uitslag hun optelsom is, met één stem per code.',
-  'limit.pressure': 'Stemmen zonder druk.',
+  'limit.pressure': 'Wij kunnen druk op een stemmer niet voorkomen.',
   'limitWhy.pressure':
     'Wie de brief heeft, kan ermee stemmen. Een ander kan meekijken, en een stemmer kan de brief of een bewijs van ' +
     'de keuze verkopen. De eerste stem is definitief.',
-  'limit.device': 'Een veilig apparaat en een veilige pagina.',
+  'limit.device': 'Een apparaat of een pagina kan onveilig zijn.',
   'limitWhy.device':
     'Een telefoon of computer met foute software kan een stem lezen of veranderen voordat die op slot gaat. De ' +
     'organisatie die de pagina aanbiedt, meestal de gemeente, kan dat ook.',
-  'limit.registrar': 'Eerlijke omgang met de brieven.',
+  'limit.registrar': 'De makers van de brieven moet u vertrouwen.',
   'limitWhy.registrar':
     'De gemeente en de drukker kennen de codes. Zij zouden kunnen stemmen voor een ander, die dan “al gebruikt” ' +
     'ziet. Zij zouden ook extra codes kunnen maken. Tot de lijst bij de sluiting is vernietigd, zou de gemeente ' +
     'kunnen nagaan wie heeft gestemd.',
-  'limit.forEver': 'Geheim voor altijd.',
+  'limit.forEver': 'Een stem blijft misschien niet altijd geheim.',
   'limitWhy.forEver':
-    'De stemmen blijven openbaar, op slot. Als genoeg organisaties hun deel van de sleutel bewaren en samenspannen, ' +
-    'kunnen zij ze openen. Een toekomstige kwantumcomputer kan dat ook. Dan helpt alleen nog dat de lijst met namen ' +
-    'is vernietigd, en dat geen server heeft genoteerd van welk internetadres een stem kwam.',
-  'limit.few': 'Geheim als weinig mensen stemmen, of als iedereen hetzelfde kiest.',
-  'limitWhy.few': 'De uitslag laat dan zien wat een stemmer koos. Wanneer elke code is gebruikt, is openbaar.',
+    'De stemmen blijven openbaar, op slot. Als genoeg organisaties samenspannen, tijdens de peiling of later met een ' +
+    'bewaarde sleutel, kunnen zij elke stem openen. Een toekomstige kwantumcomputer kan dat ook. Een stem blijft dan ' +
+    'alleen geheim als geen lijst of brief de code aan een naam koppelt, en geen server heeft genoteerd van welk ' +
+    'internetadres de stem kwam.',
+  'limit.few': 'De uitslag kan een stem verraden.',
+  'limitWhy.few':
+    'Dat gebeurt als weinig mensen stemmen, of als iedereen hetzelfde kiest. Wanneer elke code is gebruikt, is ' +
+    'openbaar.',
 
   'page.name': 'Stemmen',
   'page.otherLanguage': 'English',
   'page.keepsNothing':
     'Deze pagina bewaart niets op dit apparaat, en verstuurt uw code nooit. ' +
     'De geschiedenis van de browser kan de link van een gescande brief wel bewaren.',
-  'idle.warning': 'Bent u er nog? Over een minuut wist deze pagina uw code en uw keuze.',
+  'idle.warning':
+    'Bent u er nog? Over een minuut wist deze pagina uw code en uw keuze. Een ontvangen stem blijft geldig.',
   'idle.stay': 'Ik ben er nog',
 
   'code.title': 'Stem met uw brief',
@@ -89,7 +93,7 @@ export default {
 
   'standing.received': 'Uw stem is ontvangen',
   'explanation.received':
-    'Dank u wel. Bewaar uw brief: na {closes:moment} ziet u met dezelfde code dat uw stem is geteld.',
+    'Dank u wel. Bewaar uw brief: na {closes:moment} ziet u met dezelfde code of uw stem is geteld.',
   'standing.otherBallot': 'Deze code was al gebruikt',
   'explanation.otherBallot':
     'De stem die u net hebt gemaakt, telt niet. Een eerdere stem met deze code telt wel: de eerste is definitief.',
