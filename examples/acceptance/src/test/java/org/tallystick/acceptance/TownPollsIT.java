@@ -127,7 +127,9 @@ class TownPollsIT extends TownBrowser {
     private void printLetters(Page page, String poll) throws Exception {
         go(page, "polls/poll?id=" + poll);
         look(page, "you can print the letters|u kunt de brieven afdrukken", "polls-open");
-        press(page, "Letters|Brieven", "Print part 1|Druk deel 1 af");
+        press(page, "Letters|Brieven", "Ask to print the letters|Vraag om de brieven af te drukken");
+        approveAndReturn(page, poll);
+        press(page, "Print part 1|Druk deel 1 af");
         look(page, "Zoë van der Hoeven", "polls-print");
         List<String> codes = page.locator(".code").allTextContents();
         assertThat(Registrar.of(poll, codes).list())
@@ -139,9 +141,17 @@ class TownPollsIT extends TownBrowser {
         type(page, "search", "ozturk");
         press(page, "Search|Zoeken");
         look(page, "Lindelaan 3", "polls-letters");
+        press(page, "Ask to print letter 2 again|Vraag om brief 2 opnieuw af te drukken");
+        approveAndReturn(page, poll);
         press(page, "Print letter 2 again|Druk brief 2 opnieuw af");
         page.waitForSelector(".letter");
         assertThat(page.locator(".code").allTextContents()).containsExactly(codes.get(1));
+    }
+
+    private void approveAndReturn(Page page, String poll) {
+        page.waitForSelector(".note.warn b");
+        approveLatest();
+        go(page, "polls/letters?id=" + poll);
     }
 
     /** Each letter is one sheet. */

@@ -27,7 +27,9 @@ import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.PollRecords.Vote;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
@@ -183,14 +185,16 @@ public final class PollDesk {
         return head;
     }
 
-    /** An officer prints all letters, which can be done three times. Returns their codes. */
+    /** An officer prints all letters with a colleague's approval, which can be done three times. Returns their codes. */
     public List<String> print(String poll) {
         return letters(poll).stream().map(PollLetter::code).toList();
     }
 
     /** The same, with names and addresses. */
     public List<PollLetter> letters(String poll) {
-        return town.officer(0).call(new ShowPollLetters(poll)).parts().stream()
+        List<LetterPart> parts = town.officer(0).call(new ShowPollLetters(poll)).parts();
+        town.carryOut(new AskToPrintParts(poll, 1, parts.size()));
+        return parts.stream()
                 .flatMap(part -> town.officer(0).call(new PrintPollLetters(poll, part.part())).stream())
                 .toList();
     }

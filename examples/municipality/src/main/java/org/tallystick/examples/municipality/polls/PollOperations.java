@@ -139,19 +139,31 @@ public final class PollOperations {
      * @param maxPrints of one part
      * @param reprints of single letters, the newest first
      * @param maxReprints of all single letters together
+     * @param permittedLetters the lost letters that the caller may print now
      */
-    public record PollLetterLog(List<LetterPart> parts, int maxPrints, List<Printed> reprints, int maxReprints) {}
+    public record PollLetterLog(
+            List<LetterPart> parts,
+            int maxPrints,
+            List<Printed> reprints,
+            int maxReprints,
+            List<Integer> permittedLetters) {}
 
-    /** A part, counted from 1, with the numbers of its first and last letter. */
-    public record LetterPart(int part, int first, int last, List<Printed> prints) {}
+    /** A part, counted from 1, with the numbers of its first and last letter, and whether the caller may print it now. */
+    public record LetterPart(int part, int first, int last, List<Printed> prints, boolean isPermitted) {}
 
     /** That an officer was given the codes of a part, or of one letter. */
     public record Printed(int first, Staff officer, Instant at) {}
 
-    /** The letters of a part, with their codes. For an open poll. */
+    /** Prepares the order that lets the caller print each of some parts once. For an open poll. */
+    public record AskToPrintParts(String poll, int firstPart, int lastPart) implements Operation.Write<Draft> {}
+
+    /** The same for one lost letter. */
+    public record AskToReprintLetter(String poll, int number) implements Operation.Write<Draft> {}
+
+    /** The letters of a part, with their codes, after {@link AskToPrintParts} is approved. */
     public record PrintPollLetters(String poll, int part) implements Operation.Write<List<PollLetter>> {}
 
-    /** A lost letter, with the same code as before. */
+    /** A lost letter, with the same code as before, after {@link AskToReprintLetter} is approved. */
     public record ReprintPollLetter(String poll, int number) implements Operation.Write<PollLetter> {}
 
     /** What differs between the letters of a poll. */

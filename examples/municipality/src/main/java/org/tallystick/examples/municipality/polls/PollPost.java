@@ -2,20 +2,31 @@ package org.tallystick.examples.municipality.polls;
 
 import static org.tallystick.application.Operation.require;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
@@ -25,26 +36,58 @@ import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLett
 import org.tallystick.model.Hash;
 
 /**
- * Hands the codes of an open poll to the officer who prints them. Each handout is filed first, and both kinds are bounded, since
- * a code is a vote. A letter is printed whether or not its code is used, so that printing does not show who has voted.
+ * Hands the codes of an open poll to the officer who prints them. A code is a vote, so each handout needs a colleague's
+ * {@link PrintPermit}, is filed first, and is bounded. A letter is printed whether or not its code is used, so that printing does not
+ * show who has voted.
  */
 final class PollPost {
     static final int LETTERS_IN_A_PART = 500;
     static final int MAX_PRINTS_OF_PART = 3;
     static final int MAX_REPRINTS_OF_LETTER = 2;
 
+    /** From the request until the last print. */
+    static final Duration PERMIT_TERM = Duration.ofDays(7);
+
     /** One letter in fifty can be printed again, within these bounds. The upper one is the longest history of a dossier. */
     private static final int LETTERS_PER_REPRINT = 50;
 
     private static final int MIN_REPRINTS = 20;
 
-    private static final String PARTS = "parts";
-    private static final String REPRINTS = "reprints";
-
     /** That an officer was given the letters with some numbers. A poll has one dossier of these for parts, and one for reprints. */
     public record CodeHandout(String poll, int first, int last, Hash officer) {
         static final Kind<CodeHandout> KIND = Kind.of(CodeHandout.class).listed();
     }
+
+    /** A poll's handouts of one sort, the newest first: of lost letters, or of parts. */
+    private record Handouts(String poll, boolean isLost, List<Version<CodeHandout>> versions) {
+        Hash id() {
+            return idOf(poll, isLost);
+        }
+
+        static Hash idOf(String poll, boolean isLost) {
+            return PollStore.idOf(poll, isLost ? "reprints" : "parts");
+        }
+
+        /** The oldest first, each by its first letter. */
+        IntStream firstLetters() {
+            return IntStream.rangeClosed(1, versions.size())
+                    .map(age -> versions.get(versions.size() - age).value().first());
+        }
+
+        long timesFrom(int first) {
+            return firstLetters().filter(letter -> letter == first).count();
+        }
+
+        boolean isPermitted(int first, List<PrintPermit> permits) {
+            return permits.stream()
+                    .filter(permit -> permit.isLost() == isLost && permit.covers(first))
+                    .anyMatch(permit ->
+                            firstLetters().skip(permit.earlierPrints()).noneMatch(letter -> letter == first));
+        }
+    }
+
+    final OrderKind printing =
+            Town.orderKind("print-poll-letters").openFor(PERMIT_TERM).notes(this::notesOn);
 
     private final Organisation organisation;
     private final PollStore store;
@@ -54,10 +97,12 @@ final class PollPost {
         this.store = store;
     }
 
-    PollLetterLog log(String poll) {
+    PollLetterLog log(String poll, Request request) {
         store.proposedHead(poll);
         int letters = store.terms(poll).credentials().size();
-        List<Printed> prints = shown(handouts(poll, PARTS));
+        List<PrintPermit> permits = permitsOf(poll, request);
+        Handouts ofParts = handouts(poll, false);
+        List<Printed> prints = shown(ofParts);
         List<LetterPart> parts = new ArrayList<>();
         for (int part = 1; part <= partOf(letters); part++) {
             int first = firstOf(part);
@@ -65,13 +110,20 @@ final class PollPost {
                     part,
                     first,
                     lastOf(part, letters),
-                    prints.stream().filter(print -> print.first() == first).toList()));
+                    prints.stream().filter(print -> print.first() == first).toList(),
+                    ofParts.isPermitted(first, permits)));
         }
-        return new PollLetterLog(parts, MAX_PRINTS_OF_PART, shown(handouts(poll, REPRINTS)), maxReprints(letters));
+        Handouts ofLost = handouts(poll, true);
+        List<Integer> permittedLetters = permits.stream()
+                .map(PrintPermit::first)
+                .distinct()
+                .filter(number -> ofLost.isPermitted(number, permits))
+                .toList();
+        return new PollLetterLog(parts, MAX_PRINTS_OF_PART, shown(ofLost), maxReprints(letters), permittedLetters);
     }
 
-    private List<Printed> shown(List<Version<CodeHandout>> handouts) {
-        return handouts.stream()
+    private List<Printed> shown(Handouts handouts) {
+        return handouts.versions().stream()
                 .map(handout -> new Printed(
                         handout.value().first(),
                         organisation.staff(handout.value().officer()),
@@ -79,45 +131,105 @@ final class PollPost {
                 .toList();
     }
 
+    Draft askToPrint(AskToPrintParts wish, WriteRequest request) {
+        int letters = lettersOfOpenPoll(wish.poll());
+        require(wish.firstPart() <= wish.lastPart(), "NotFound");
+        Handouts before = handouts(wish.poll(), false);
+        IntStream.rangeClosed(wish.firstPart(), wish.lastPart()).forEach(part -> checkPart(part, letters, before));
+        return ask(firstOf(wish.firstPart()), lastOf(wish.lastPart(), letters), before, request);
+    }
+
+    Draft askToReprint(AskToReprintLetter wish, WriteRequest request) {
+        int letters = lettersOfOpenPoll(wish.poll());
+        Handouts before = handouts(wish.poll(), true);
+        checkLostLetter(wish.number(), letters, before);
+        return ask(wish.number(), wish.number(), before, request);
+    }
+
+    private Draft ask(int first, int last, Handouts before, WriteRequest request) {
+        int earlierPrints = before.versions().size();
+        Version<PrintPermit> permit = request.draft(Edit.create(
+                new PrintPermit(before.poll(), before.isLost(), first, last, officerOf(request), earlierPrints)));
+        return request.prepare(printing, organisation.dossiers().adoption(permit));
+    }
+
+    private List<Note> notesOn(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (Adoption<PrintPermit> adoption : order.adoptions(PrintPermit.class)) {
+            PrintPermit permit = adoption.after().value();
+            notes.add(Note.of(
+                    permit.isLost() ? "polls.printsLostLetter" : "polls.printsParts",
+                    "name",
+                    store.terms(permit.poll()).name(),
+                    "first",
+                    permit.first(),
+                    "last",
+                    permit.last()));
+            IntStream earlier =
+                    handouts(permit.poll(), permit.isLost()).firstLetters().limit(permit.earlierPrints());
+            if (earlier.anyMatch(permit::covers)) {
+                notes.add(Note.warning(permit.isLost() ? "polls.replacedBefore" : "polls.printedBefore"));
+            }
+        }
+        return notes;
+    }
+
     synchronized List<PollLetter> print(PrintPollLetters wish, WriteRequest request) {
         int letters = lettersOfOpenPoll(wish.poll());
-        require(wish.part() >= 1 && wish.part() <= partOf(letters), "NotFound");
-        int first = firstOf(wish.part());
-        List<Version<CodeHandout>> before = handouts(wish.poll(), PARTS);
-        require(timesFrom(first, before) < MAX_PRINTS_OF_PART, "PartPrintedTooOften", "max", MAX_PRINTS_OF_PART);
-        return handOut(
-                new CodeHandout(wish.poll(), first, lastOf(wish.part(), letters), officerOf(request)),
-                PARTS,
-                before,
-                request);
+        Handouts before = handouts(wish.poll(), false);
+        checkPart(wish.part(), letters, before);
+        return handOut(firstOf(wish.part()), lastOf(wish.part(), letters), before, request);
     }
 
     synchronized PollLetter reprint(ReprintPollLetter wish, WriteRequest request) {
         int letters = lettersOfOpenPoll(wish.poll());
-        int number = wish.number();
+        Handouts before = handouts(wish.poll(), true);
+        checkLostLetter(wish.number(), letters, before);
+        return handOut(wish.number(), wish.number(), before, request).get(0);
+    }
+
+    private static void checkPart(int part, int letters, Handouts before) {
+        require(part >= 1 && part <= partOf(letters), "NotFound");
+        require(before.timesFrom(firstOf(part)) < MAX_PRINTS_OF_PART, "PartPrintedTooOften", "max", MAX_PRINTS_OF_PART);
+    }
+
+    private static void checkLostLetter(int number, int letters, Handouts before) {
         require(number >= 1 && number <= letters, "NotFound");
-        List<Version<CodeHandout>> before = handouts(wish.poll(), REPRINTS);
         require(
-                timesFrom(number, before) < MAX_REPRINTS_OF_LETTER,
+                before.timesFrom(number) < MAX_REPRINTS_OF_LETTER,
                 "LetterPrintedTooOften",
                 "max",
                 MAX_REPRINTS_OF_LETTER);
-        require(before.size() < maxReprints(letters), "NoReprintsLeft", "max", maxReprints(letters));
-        return handOut(new CodeHandout(wish.poll(), number, number, officerOf(request)), REPRINTS, before, request)
-                .get(0);
+        require(before.versions().size() < maxReprints(letters), "NoReprintsLeft", "max", maxReprints(letters));
     }
 
     /** The handout follows the last one that was counted, so the ledger refuses it if another server has filed one meanwhile. */
-    private List<PollLetter> handOut(
-            CodeHandout handout, String dossier, List<Version<CodeHandout>> before, Clerk clerk) {
-        PollCodes codes = store.codes(handout.poll());
-        clerk.file(
-                before.isEmpty()
-                        ? Edit.create(PollStore.idOf(handout.poll(), dossier), handout)
-                        : before.get(0).revise(handout));
-        return IntStream.rangeClosed(handout.first(), handout.last())
-                .mapToObj(codes::letter)
-                .toList();
+    private List<PollLetter> handOut(int first, int last, Handouts before, WriteRequest request) {
+        require(before.isPermitted(first, permitsOf(before.poll(), request)), "PrintNotApproved");
+        PollCodes codes = store.codes(before.poll());
+        CodeHandout handout = new CodeHandout(before.poll(), first, last, officerOf(request));
+        request.file(
+                before.versions().isEmpty()
+                        ? Edit.create(before.id(), handout)
+                        : before.versions().get(0).revise(handout));
+        return IntStream.rangeClosed(first, last).mapToObj(codes::letter).toList();
+    }
+
+    /** The caller's permits that are within their term, used or not. */
+    private List<PrintPermit> permitsOf(String poll, Request request) {
+        Instant oldest = store.kit().now().minus(PERMIT_TERM);
+        List<PrintPermit> permits = new ArrayList<>();
+        for (Optional<Long> after = Optional.of(0L); after.isPresent(); ) {
+            Page<PrintPermit> page =
+                    organisation.dossiers().lookup(PrintPermit.BY_POLL, poll, after.get(), Dossiers.MAX_PAGE);
+            page.versions().stream()
+                    .filter(permit -> permit.at().isAfter(oldest))
+                    .map(Version::value)
+                    .filter(permit -> permit.officer().equals(officerOf(request)))
+                    .forEach(permits::add);
+            after = page.next();
+        }
+        return permits;
     }
 
     private int lettersOfOpenPoll(String poll) {
@@ -127,15 +239,9 @@ final class PollPost {
         return store.terms(poll).credentials().size();
     }
 
-    /** The newest first. */
-    private List<Version<CodeHandout>> handouts(String poll, String dossier) {
-        return organisation.dossiers().history(PollStore.idOf(poll, dossier), CodeHandout.class);
-    }
-
-    private static long timesFrom(int first, List<Version<CodeHandout>> handouts) {
-        return handouts.stream()
-                .filter(handout -> handout.value().first() == first)
-                .count();
+    private Handouts handouts(String poll, boolean isLost) {
+        return new Handouts(
+                poll, isLost, organisation.dossiers().history(Handouts.idOf(poll, isLost), CodeHandout.class));
     }
 
     private static Hash officerOf(Request request) {

@@ -9,6 +9,8 @@ import org.tallystick.application.Mandate;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.CountResidents;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
@@ -31,7 +33,7 @@ import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * The officers' side of polls, and the registrar. One officer drafts and prints; to propose and to withdraw are orders of two.
+ * The officers' side of polls, and the registrar. One officer drafts; to propose, to print and to withdraw are orders of two.
  * {@code docs/polls.md} has the steps and the limits.
  */
 public final class PollsPart {
@@ -107,7 +109,11 @@ public final class PollsPart {
 
     private static void installLetters(PollPost post, Definition application) {
         application.keep(PollPost.CodeHandout.KIND);
-        application.read(ShowPollLetters.class, Town.OFFICERS, (asked, request) -> post.log(asked.poll()));
+        application.keep(PrintPermit.KIND);
+        application.order(post.printing);
+        application.read(ShowPollLetters.class, Town.OFFICERS, (asked, request) -> post.log(asked.poll(), request));
+        application.write(AskToPrintParts.class, Town.OFFICERS, post::askToPrint);
+        application.write(AskToReprintLetter.class, Town.OFFICERS, post::askToReprint);
         application.write(PrintPollLetters.class, Town.OFFICERS, post::print);
         application.write(ReprintPollLetter.class, Town.OFFICERS, post::reprint);
     }

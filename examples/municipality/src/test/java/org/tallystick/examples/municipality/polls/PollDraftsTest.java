@@ -12,6 +12,8 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
@@ -71,6 +73,8 @@ class PollDraftsTest {
                 new ListPolls(Optional.empty()),
                 new FindVoters(poll, "Lindelaan"),
                 new ProposePoll(poll),
+                new AskToPrintParts(poll, 1, 1),
+                new AskToReprintLetter(poll, 1),
                 new PrintPollLetters(poll, 1),
                 new ReprintPollLetter(poll, 1))) {
             BenchTown.assertRefused("NotAllowed", () -> desk.service.call(stranger, operation));

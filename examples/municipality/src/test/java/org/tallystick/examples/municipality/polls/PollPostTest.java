@@ -10,8 +10,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
 import org.tallystick.ballot.Registrar;
+import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
@@ -28,12 +34,64 @@ class PollPostTest {
         desk = new BenchPolls(folder);
     }
 
+    private void permit(Operation<Draft> wish) {
+        desk.approve(desk.officer(wish));
+    }
+
+    @Test
+    void noOfficerGetsACodeAlone() {
+        String poll = desk.open(3);
+        Draft waiting = desk.officer(new AskToPrintParts(poll, 1, 1));
+        desk.service.reject(desk.colleague, desk.officer(new AskToReprintLetter(poll, 1)));
+        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 1));
+        assertThat(desk.service.notes(waiting))
+                .containsExactly(Note.of("polls.printsParts", "name", "Lindelaan", "first", 1, "last", 3));
+    }
+
+    @Test
+    void aPermitIsForOneOfficerItsOwnLettersAndOnePrint() {
+        String poll = desk.open(3);
+        String other = desk.open(3);
+        permit(new AskToReprintLetter(poll, 1));
+        assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).containsExactly(1);
+        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 2));
+        desk.refuses("PrintNotApproved", new ReprintPollLetter(other, 1));
+        BenchTown.assertRefused(
+                "PrintNotApproved", () -> desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1)));
+
+        desk.officer(new ReprintPollLetter(poll, 1));
+        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 1));
+        assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).isEmpty();
+    }
+
+    @Test
+    void aPermitEndsWithAnotherOfficersPrintOrAfterItsTerm() {
+        String poll = desk.open(3);
+        permit(new AskToPrintParts(poll, 1, 1));
+        desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
+        desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
+        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+
+        Draft again = desk.officer(new AskToPrintParts(poll, 1, 1));
+        assertThat(desk.service.notes(again)).contains(Note.warning("polls.printedBefore"));
+        desk.approve(again);
+        assertThat(desk.officer(new ShowPollLetters(poll)).parts()).allMatch(LetterPart::isPermitted);
+        desk.ledger.bench().advance(PollPost.PERMIT_TERM.plusSeconds(1));
+        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+    }
+
     @Test
     void thePartsHaveEachListedCodeOnceAndALostLetterTheSame() {
         String poll = desk.open(PollPost.LETTERS_IN_A_PART + 1);
+        permit(new AskToPrintParts(poll, 1, 2));
+        desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, 501)));
         List<PollLetter> letters = new ArrayList<>(desk.officer(new PrintPollLetters(poll, 1)));
         letters.addAll(desk.officer(new PrintPollLetters(poll, 2)));
         desk.refuses("NotFound", new PrintPollLetters(poll, 3));
+        desk.refuses("NotFound", new AskToPrintParts(poll, 2, Integer.MAX_VALUE));
+        desk.refuses("NotFound", new AskToPrintParts(poll, 2, 1));
 
         assertThat(Registrar.of(poll, letters.stream().map(PollLetter::code).toList())
                         .list())
@@ -59,12 +117,18 @@ class PollPostTest {
     void printingIsBoundedForAllOfficersTogether() {
         String poll = desk.open(11);
         for (int time = 0; time < PollPost.MAX_PRINTS_OF_PART; time++) {
+            desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
             desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
         }
+        desk.refuses("PartPrintedTooOften", new AskToPrintParts(poll, 1, 1));
         desk.refuses("PartPrintedTooOften", new PrintPollLetters(poll, 1));
+        permit(new AskToReprintLetter(poll, 11));
         for (int reprint = 0; reprint < 20; reprint++) {
-            desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1 + reprint / 2));
+            int number = 1 + reprint / 2;
+            desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, number)));
+            desk.service.call(desk.colleague, new ReprintPollLetter(poll, number));
         }
+        desk.refuses("LetterPrintedTooOften", new AskToReprintLetter(poll, 1));
         desk.refuses("LetterPrintedTooOften", new ReprintPollLetter(poll, 1));
         desk.refuses("NoReprintsLeft", new ReprintPollLetter(poll, 11));
         desk.refuses("NotFound", new ReprintPollLetter(poll, 0));
@@ -84,6 +148,7 @@ class PollPostTest {
     @Test
     void aServerWithoutTheSeedSaysSoAndCountsNoPrint() {
         String poll = desk.open(3);
+        permit(new AskToPrintParts(poll, 1, 1));
         desk.seeds.destroy(poll, () -> {});
         desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())

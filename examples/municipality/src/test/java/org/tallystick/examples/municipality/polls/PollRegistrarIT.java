@@ -14,6 +14,7 @@ import org.tallystick.examples.municipality.demo.Patience;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.Asked;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
@@ -35,8 +36,9 @@ class PollRegistrarIT {
         OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofMinutes(30), 1, question), 3);
         Path seed = town.home(MadeUpTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
         assertThat(seed).exists();
+        town.carryOut(new AskToReprintLetter(poll.id(), 2));
         String reprinted =
-                town.officer(1).call(new ReprintPollLetter(poll.id(), 2)).code();
+                town.officer(0).call(new ReprintPollLetter(poll.id(), 2)).code();
         desk.vote(poll.id(), reprinted, List.of(List.of(1)));
 
         Head counted = desk.finish(poll.id());

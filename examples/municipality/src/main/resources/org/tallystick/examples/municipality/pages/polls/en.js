@@ -11,6 +11,7 @@ export default {
   'phase.PROPOSED': 'Waits for the key holders',
   'phase.CEREMONY': 'The key is being made',
   'phase.KEYED': 'The codes are being checked',
+  'phase.ready': 'Ready',
   'phase.OPEN': 'Open',
   'phase.CLOSED': 'Being counted',
   'phase.COUNTED': 'Counted',
@@ -155,17 +156,19 @@ export default {
   'letters.language': 'Language of the letters',
   'letters.all': 'Letters for all voters',
   'letters.lead':
-    'Parts printed: {done} of {parts}. Each letter is a vote, so print with a colleague present. A part can be ' +
-    'printed {max} times, and your name is recorded each time.',
+    'Parts printed: {done} of {parts}. Each letter is a vote, so a colleague must approve each print, and should be ' +
+    'present. Come back here once it is approved. A part can be printed {max} times.',
   'letters.part': 'Letters {first:number} to {last:number}',
+  'letters.ask': 'Ask to print the letters',
   'letters.print': 'Print part {part}',
-  'letters.printAgain': 'Print part {part} again',
+  'letters.askAgain': 'Ask to print part {part} again',
   'letters.printedBy': 'Printed by {who}',
   'letters.printNow': 'Print these letters now, and do not save them as a file. Shred misprints: their codes work.',
   'lost.title': 'A lost letter',
   'lost.lead':
-    'The new letter has the same code, so the old one keeps working, and the first vote counts. Post it to the ' +
-    'address on the list, or check the voter’s identity document.',
+    'A colleague must approve a new letter. It has the same code, so the old one keeps working, and the first vote ' +
+    'counts. Post it to the address on the list, or check the voter’s identity document.',
+  'lost.ask': 'Ask to print letter {number} again',
   'lost.print': 'Print letter {number} again',
   'lost.count': 'Printed again: {used} of at most {max:number}',
   'lost.line': 'Letter {number}: {who}',
@@ -180,7 +183,7 @@ export default {
     'Do you need help, or does the page say that your code is used though you have not voted? Tell us: {help}.',
   'advice.keep': 'Keep the code to yourself. Any person who has it can vote in your place.',
   'advice.once': 'Your first vote is final. Vote where no other person is watching.',
-  'advice.check': 'Scan the code again later to see that your vote was counted. Then tear up this letter.',
+  'advice.check': 'Scan the code after the poll to see whether your vote was counted. Then tear up this letter.',
   'advice.limits':
     'Your device locks your vote, and only the totals are opened. We know your code until voting ends, and then ' +
     'destroy our list. The page says what we can and cannot promise.',
@@ -206,6 +209,9 @@ export default {
   'reason.NoVoters': 'No voters are chosen. Choose a list, and tick at least one district.',
   'reason.TooManyVoters': 'A poll has at most {max:number} voters.',
   'reason.TooManyDistricts': 'The list has more than {max} districts. Is the right column chosen?',
+  'reason.PrintNotApproved':
+    'A colleague must approve this print first. An approval is for one officer and one print, within a week of the ' +
+    'request.',
   'reason.PartPrintedTooOften': 'This part has been printed {max} times. That is the limit.',
   'reason.LetterPrintedTooOften': 'This letter has been replaced {max} times. That is the limit.',
   'reason.NoReprintsLeft': '{max:number} letters of this poll have been replaced. That is the limit.',
@@ -221,7 +227,16 @@ export default {
     'Voters with the name and address of another voter: {voters:number}. Each gets a letter of their own.',
   'note.polls.noRoll': 'This order has no list of voters that fits its {codes:number} codes. Do not approve it.',
   'note.polls.withdraws': 'This ends the poll “{name}” for good. Its letters stop working.',
+  'note.polls.printsParts':
+    'Your colleague may print letters {first:number} to {last:number} of “{name}” once, and will see their codes. ' +
+    'Each code is a vote: be present, and see that no copy is made.',
+  'note.polls.printsLostLetter':
+    'Your colleague may print letter {first} of “{name}” again, and will see its code. A code is a vote: check that ' +
+    'this voter has asked for it.',
+  'note.polls.replacedBefore': 'This letter has been replaced before. Ask why it is needed again.',
+  'note.polls.printedBefore': 'Some or all of these letters have been printed before. Ask why they are needed again.',
   'orderKind.propose-poll': 'Hold a poll',
+  'orderKind.print-poll-letters': 'Print letters of a poll',
   'orderKind.withdraw-poll': 'Withdraw a poll',
   'operation.SavePollDraft': 'Saved the draft of a poll',
   'operation.DropPollDraft': 'Deleted the draft of a poll',
@@ -231,10 +246,13 @@ export default {
   'operation.FindVoters': 'Searched a list of voters',
   'operation.ProposePoll': 'Prepared a poll',
   'operation.WithdrawPoll': 'Prepared the withdrawal of a poll',
+  'operation.AskToPrintParts': 'Asked to print letters of a poll',
+  'operation.AskToReprintLetter': 'Asked to print a lost letter of a poll again',
   'operation.PrintPollLetters': 'Printed letters of a poll',
   'operation.ReprintPollLetter': 'Printed a lost letter of a poll again',
   'dossier.PollDraft': 'Draft of a poll',
   'dossier.VoterRoll': 'List of voters',
+  'dossier.PrintPermit': 'Permission to print',
   'dossier.CodeHandout': 'Printed letters of a poll',
   'dossier.CodesDestroyed': 'Destruction of a poll’s codes',
   'field.poll': 'Poll',
@@ -246,4 +264,9 @@ export default {
   'field.CodeHandout.first': 'First letter',
   'field.CodeHandout.last': 'Last letter',
   'field.CodeHandout.officer': 'Officer',
+  'field.PrintPermit.isLost': 'A lost letter',
+  'field.PrintPermit.first': 'First letter',
+  'field.PrintPermit.last': 'Last letter',
+  'field.PrintPermit.officer': 'Officer',
+  'field.PrintPermit.earlierPrints': 'Earlier prints of this sort',
 };

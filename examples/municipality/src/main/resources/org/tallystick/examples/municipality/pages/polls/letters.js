@@ -1,4 +1,4 @@
-// Prints the letters of an open poll, in parts, and a lost one again.
+// Prints the letters of an open poll, in parts, and a lost one again. Each print needs a colleague's approval first.
 /** @import { Child } from '../../parts.js' */
 /** @import { Letter, Progress, Terms, Voter } from './types.js' */
 import {
@@ -11,6 +11,7 @@ import {
   lines,
   note,
   read,
+  saveAndRedraw,
   selectField,
   showForPrinting,
   write,
@@ -20,9 +21,17 @@ import { pollSheet } from './sheet.js';
 import { t } from './texts.js';
 
 /** @typedef {{first: number, officer: {name: string}, at: string}} Printed */
-/** @typedef {{part: number, first: number, last: number, prints: Printed[]}} Part */
-/** @typedef {{parts: Part[], maxPrints: number, reprints: Printed[], maxReprints: number}} Log */
+/** @typedef {{part: number, first: number, last: number, prints: Printed[], isPermitted: boolean}} Part */
 /** @typedef {(letters: Letter[]) => null} Show */
+
+/**
+ * @typedef {object} Log
+ * @property {Part[]} parts
+ * @property {number} maxPrints
+ * @property {Printed[]} reprints
+ * @property {number} maxReprints
+ * @property {number[]} permittedLetters
+ */
 
 /** @param {Printed} printed */
 function byWhom({ officer, at }) {
@@ -35,19 +44,31 @@ function byWhom({ officer, at }) {
  * @param {Show} show
  */
 function partsCard(poll, { parts, maxPrints }, show) {
-  const items = parts.map(({ part, first, last, prints }) => {
-    const label = prints.length === 0 ? t('letters.print', { part }) : t('letters.printAgain', { part });
-    const run = async () => show(await write('PrintPollLetters', { poll, part }));
-    return [
-      el('b', t('letters.part', { first, last })),
-      prints.map((printed) => el('small', t('letters.printedBy', { who: byWhom(printed) }))),
-      prints.length < maxPrints && buttons({ label, run }),
-    ];
-  });
+  /** @type {(firstPart: number, lastPart: number) => () => Promise<void>} */
+  const asking = (firstPart, lastPart) => () => saveAndRedraw('AskToPrintParts', { poll, firstPart, lastPart });
+
+  /** @param {Part} shown */
+  function actionFor({ part, prints, isPermitted }) {
+    if (isPermitted) {
+      const run = async () => show(await write('PrintPollLetters', { poll, part }));
+      return buttons({ label: t('letters.print', { part }), run });
+    }
+    const canRepeat = prints.length > 0 && prints.length < maxPrints;
+    return canRepeat && buttons({ label: t('letters.askAgain', { part }), run: asking(part, part) });
+  }
+  const items = parts.map((part) => [
+    el('b', t('letters.part', { first: part.first, last: part.last })),
+    part.prints.map((printed) => el('small', t('letters.printedBy', { who: byWhom(printed) }))),
+    actionFor(part),
+  ]);
+  const due = parts.filter(({ prints, isPermitted }) => prints.length === 0 && !isPermitted).map(({ part }) => part);
+  // The first unbroken run of them, so that the order covers no part that is printed.
+  const next = due.filter((part, place) => part === due[0] + place);
   const done = parts.filter(({ prints }) => prints.length > 0).length;
   return card(
     t('letters.all'),
     el('p', t('letters.lead', { done, parts: parts.length, max: maxPrints })),
+    next.length > 0 && buttons({ label: t('letters.ask'), run: asking(next[0], next[next.length - 1]) }),
     lines(items),
   );
 }
@@ -57,18 +78,22 @@ function partsCard(poll, { parts, maxPrints }, show) {
  * @param {Log} log
  * @param {Show} show
  */
-function lostCard(poll, { reprints, maxReprints }, show) {
-  /** @param {Voter} voter */
-  const reprinting = ({ number }) =>
+function lostCard(poll, { reprints, maxReprints, permittedLetters }, show) {
+  /** @param {number} number */
+  const printing = (number) =>
     buttons({
       label: t('lost.print', { number }),
       run: async () => show([await write('ReprintPollLetter', { poll, number })]),
     });
+  /** @param {Voter} voter */
+  const asking = ({ number }) =>
+    buttons({ label: t('lost.ask', { number }), run: () => saveAndRedraw('AskToReprintLetter', { poll, number }) });
   const earlier = reprints.map((printed) => t('lost.line', { number: printed.first, who: byWhom(printed) }));
   return card(
     t('lost.title'),
     el('p', t('lost.lead')),
-    voterSearch(poll, reprinting),
+    permittedLetters.map(printing),
+    voterSearch(poll, asking),
     disclosure(t('lost.count', { used: reprints.length, max: maxReprints }), lines(earlier)),
   );
 }

@@ -11,6 +11,7 @@ export default {
   'phase.PROPOSED': 'Wacht op de sleutelhouders',
   'phase.CEREMONY': 'De sleutel wordt gemaakt',
   'phase.KEYED': 'De codes worden gecontroleerd',
+  'phase.ready': 'Staat klaar',
   'phase.OPEN': 'Open',
   'phase.CLOSED': 'Wordt geteld',
   'phase.COUNTED': 'Geteld',
@@ -160,18 +161,20 @@ export default {
   'letters.language': 'Taal van de brieven',
   'letters.all': 'Brieven voor alle stemmers',
   'letters.lead':
-    'Delen afgedrukt: {done} van {parts}. Elke brief is een stem, dus druk af met een collega erbij. Een deel kan ' +
-    '{max} keer worden afgedrukt, en uw naam wordt elke keer vastgelegd.',
+    'Delen afgedrukt: {done} van {parts}. Elke brief is een stem. Een collega moet het afdrukken daarom goedkeuren, ' +
+    'en hoort erbij te zijn. Kom hier terug na de goedkeuring. Een deel kan {max} keer worden afgedrukt.',
   'letters.part': 'Brief {first:number} tot en met {last:number}',
+  'letters.ask': 'Vraag om de brieven af te drukken',
   'letters.print': 'Druk deel {part} af',
-  'letters.printAgain': 'Druk deel {part} opnieuw af',
+  'letters.askAgain': 'Vraag om deel {part} opnieuw af te drukken',
   'letters.printedBy': 'Afgedrukt door {who}',
   'letters.printNow':
     'Druk deze brieven nu af, en sla ze niet op als bestand. Versnipper misdrukken: hun codes werken.',
   'lost.title': 'Een brief is kwijt',
   'lost.lead':
-    'De nieuwe brief heeft dezelfde code. De oude blijft dus werken, en de eerste stem telt. Stuur de brief naar ' +
-    'het adres op de lijst, of controleer het identiteitsbewijs van de stemmer.',
+    'Een collega moet een nieuwe brief goedkeuren. Die heeft dezelfde code. De oude blijft dus werken, en de eerste ' +
+    'stem telt. Stuur de brief naar het adres op de lijst, of controleer het identiteitsbewijs van de stemmer.',
+  'lost.ask': 'Vraag om brief {number} opnieuw af te drukken',
   'lost.print': 'Druk brief {number} opnieuw af',
   'lost.count': 'Opnieuw afgedrukt: {used} van hoogstens {max:number}',
   'lost.line': 'Brief {number}: {who}',
@@ -187,7 +190,7 @@ export default {
     '{help}.',
   'advice.keep': 'Houd de code voor uzelf. Wie de code heeft, kan in uw plaats stemmen.',
   'advice.once': 'Uw eerste stem is definitief. Stem op een plek waar niemand meekijkt.',
-  'advice.check': 'Scan de code later opnieuw om te zien dat uw stem is geteld. Verscheur daarna deze brief.',
+  'advice.check': 'Scan de code na de peiling om te zien of uw stem is geteld. Verscheur daarna deze brief.',
   'advice.limits':
     'Uw apparaat zet uw stem op slot, en alleen de totalen worden geopend. Wij kennen uw code tot het stemmen ' +
     'eindigt, en vernietigen dan onze lijst. Op de pagina staat wat we wel en niet kunnen beloven.',
@@ -215,6 +218,9 @@ export default {
   'reason.NoVoters': 'Er zijn geen stemmers gekozen. Kies een lijst, en vink minstens één wijk aan.',
   'reason.TooManyVoters': 'Een peiling heeft hoogstens {max:number} stemmers.',
   'reason.TooManyDistricts': 'De lijst heeft meer dan {max} wijken. Is de juiste kolom gekozen?',
+  'reason.PrintNotApproved':
+    'Een collega moet dit afdrukken eerst goedkeuren. Een goedkeuring geldt voor één medewerker en één afdruk, ' +
+    'binnen een week na de aanvraag.',
   'reason.PartPrintedTooOften': 'Dit deel is al {max} keer afgedrukt. Vaker kan niet.',
   'reason.LetterPrintedTooOften': 'Deze brief is al {max} keer vervangen. Vaker kan niet.',
   'reason.NoReprintsLeft': 'Van deze peiling zijn al {max:number} brieven vervangen. Meer kan niet.',
@@ -233,7 +239,17 @@ export default {
     'Bij deze opdracht hoort geen lijst van stemmers die past bij de {codes:number} codes. Keur de opdracht niet ' +
     'goed.',
   'note.polls.withdraws': 'Dit beëindigt de peiling ‘{name}’ definitief. De brieven worden ongeldig.',
+  'note.polls.printsParts':
+    'Uw collega mag brief {first:number} tot en met {last:number} van ‘{name}’ één keer afdrukken, en ziet dan de ' +
+    'codes. Elke code is een stem: blijf erbij, en let op dat er geen kopie wordt gemaakt.',
+  'note.polls.printsLostLetter':
+    'Uw collega mag brief {first} van ‘{name}’ opnieuw afdrukken, en ziet dan de code. Een code is een stem: ga na ' +
+    'of deze stemmer erom heeft gevraagd.',
+  'note.polls.replacedBefore': 'Deze brief is al eerder vervangen. Vraag waarom hij opnieuw nodig is.',
+  'note.polls.printedBefore':
+    'Deze brieven zijn al eerder afgedrukt, allemaal of voor een deel. Vraag waarom ze opnieuw nodig zijn.',
   'orderKind.propose-poll': 'Peiling houden',
+  'orderKind.print-poll-letters': 'Brieven van een peiling afdrukken',
   'orderKind.withdraw-poll': 'Peiling intrekken',
   'operation.SavePollDraft': 'Concept van een peiling opgeslagen',
   'operation.DropPollDraft': 'Concept van een peiling verwijderd',
@@ -243,10 +259,13 @@ export default {
   'operation.FindVoters': 'In een lijst van stemmers gezocht',
   'operation.ProposePoll': 'Peiling voorbereid',
   'operation.WithdrawPoll': 'Intrekking van een peiling voorbereid',
+  'operation.AskToPrintParts': 'Gevraagd brieven van een peiling af te drukken',
+  'operation.AskToReprintLetter': 'Gevraagd een verloren brief van een peiling opnieuw af te drukken',
   'operation.PrintPollLetters': 'Brieven van een peiling afgedrukt',
   'operation.ReprintPollLetter': 'Verloren brief van een peiling opnieuw afgedrukt',
   'dossier.PollDraft': 'Concept van een peiling',
   'dossier.VoterRoll': 'Lijst van stemmers',
+  'dossier.PrintPermit': 'Toestemming om af te drukken',
   'dossier.CodeHandout': 'Afgedrukte brieven van een peiling',
   'dossier.CodesDestroyed': 'Vernietiging van de codes van een peiling',
   'field.poll': 'Peiling',
@@ -258,4 +277,9 @@ export default {
   'field.CodeHandout.first': 'Eerste brief',
   'field.CodeHandout.last': 'Laatste brief',
   'field.CodeHandout.officer': 'Medewerker',
+  'field.PrintPermit.isLost': 'Een verloren brief',
+  'field.PrintPermit.first': 'Eerste brief',
+  'field.PrintPermit.last': 'Laatste brief',
+  'field.PrintPermit.officer': 'Medewerker',
+  'field.PrintPermit.earlierPrints': 'Eerdere afdrukken van deze soort',
 };

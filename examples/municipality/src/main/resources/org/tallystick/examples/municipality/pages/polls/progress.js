@@ -56,7 +56,7 @@ function stateCard(progress) {
   const values = { deadline, threshold: terms.threshold, least: terms.minTurnout };
   return card(
     null,
-    spread(el('h2', terms.name), phaseBadge({ head })),
+    spread(el('h2', terms.name), awaitsFirstDay(progress) ? badge('good', t('phase.ready')) : phaseBadge({ head })),
     el('p', awaitsFirstDay(progress) ? t('progress.notYet', { opens: terms.opens }) : t(`state.${head.phase}`, values)),
     needsCodes && !hasCodes && note('bad', t('reason.NoPollCodes')),
     WITH_TURNOUT.includes(head.phase) && [turnoutFigures(progress), el('p.soft', t('progress.noNames'))],

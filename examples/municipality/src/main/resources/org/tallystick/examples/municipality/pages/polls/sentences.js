@@ -1,6 +1,6 @@
 // Shows an approver all that a proposal says, from the bytes of the call.
 /** @import { Terms } from './types.js' */
-import { disclosure, el, formatList, formatNumber, link, pathTo } from '../kit/kit.js';
+import { defineFieldFormats, disclosure, el, formatList, formatNumber, link, pathTo, short } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';
@@ -40,3 +40,4 @@ function describeProposal(call) {
 }
 
 defineCallSentences({ 'poll.Propose': describeProposal });
+defineFieldFormats({ 'PrintPermit.officer': short, 'CodeHandout.officer': short });
