@@ -118,6 +118,9 @@ class TownPollsIT extends TownBrowser {
         read(page, "Welke plannen kiest u?");
         read(page, "Speeltuin (");
         look(page, "less than the usual 20|minder dan de gebruikelijke 20", "polls-order");
+        assertThat(page.locator(".figure").count())
+                .as("sums of the options' costs")
+                .isZero();
         tick(page, "sure");
         press(page, "Approve|Goedkeuren");
         read(page, "You have approved this order|U hebt deze opdracht goedgekeurd");

@@ -6,6 +6,7 @@ import { t } from './oversight/texts.js';
 
 export { drawApprovals, drawJournal };
 export { defineCallSentences } from './oversight/steps.js';
+export { omitTotalsOf } from './oversight/totals.js';
 export { versionChange } from './oversight/parts.js';
 
 /** @type {Record<'approvals' | 'order' | 'journal', import('./router.js').Screen>} */

@@ -1,7 +1,7 @@
 // Shows an approver all that a proposal says, from the bytes of the call.
 /** @import { Terms } from './types.js' */
 import { defineFieldFormats, disclosure, el, formatList, formatNumber, link, pathTo, short } from '../kit/kit.js';
-import { defineCallSentences } from '../kit/oversight.js';
+import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';
 import { outlineText } from './parts.js';
@@ -40,4 +40,5 @@ function describeProposal(call) {
 }
 
 defineCallSentences({ 'poll.Propose': describeProposal });
+omitTotalsOf('poll.Propose');
 defineFieldFormats({ 'PrintPermit.officer': short, 'CodeHandout.officer': short });

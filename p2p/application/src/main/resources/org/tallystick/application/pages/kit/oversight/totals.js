@@ -10,6 +10,17 @@ import { t } from './texts.js';
 /** @import { ReadOrder } from '../../../tallystick.js' */
 /** @import { OrderView } from './order.js' */
 
+/** @type {Set<string>} */
+const withoutTotals = new Set();
+
+/**
+ * Keeps the amounts of a call from being added up, where a sum would mislead: the prices of options, for instance.
+ * @param {string} call as `contract.Call`
+ */
+export function omitTotalsOf(call) {
+  withoutTotals.add(call);
+}
+
 /**
  * The browser counts the calls, so none can be left out. The sums and the counts of dossiers are the server's.
  * @param {OrderView} view
@@ -33,7 +44,7 @@ export function totalsCard({ summary, totals, created, changedFields }, { steps 
     const [contract, name] = key.split(' ');
     const schema = session.client.contracts.get(contract);
     const sums = totals.find((total) => total.contract === contract && total.name === name)?.sums ?? [];
-    const figures = sums.map(({ field, unit, sum }) => [
+    const figures = (withoutTotals.has(`${contract}.${name}`) ? [] : sums).map(({ field, unit, sum }) => [
       el('small', title(schema, `${name}.${field}`)),
       el('span.figure', show(schema, { type: 'amount', unit: unit || undefined }, sum)),
     ]);
