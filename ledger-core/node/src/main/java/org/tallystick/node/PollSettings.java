@@ -27,6 +27,9 @@ record PollSettings(NodeSettings settings) {
         List<URI> others = settings.each(Setting.OTHER_RELAYS, AnchorSettings::address);
         if (settings.flag(Setting.RELAY)) {
             Relay relay = settings.read(Setting.OTHER_RELAYS, text -> new Relay(settings::client, others));
+            if (settings.text(Setting.GATEWAY_LISTEN).isEmpty()) {
+                throw settings.wrong(Setting.GATEWAY_LISTEN, "a relay needs a gateway, or no voter can reach it");
+            }
             node.service(relay);
         }
     }

@@ -42,10 +42,25 @@ class PollSettingsTest {
 
     @Test
     void makingTheServicesWritesNothing() {
-        settings(Map.of(Setting.TRUSTEE, "true", Setting.RELAY, "true", Setting.OTHER_RELAYS, "https://a.example/b"))
+        settings(Map.of(
+                        Setting.TRUSTEE,
+                        "true",
+                        Setting.RELAY,
+                        "true",
+                        Setting.GATEWAY_LISTEN,
+                        "127.0.0.1:0",
+                        Setting.OTHER_RELAYS,
+                        "https://a.example/b"))
                 .addServicesTo(Ledger.builder());
 
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aRelayWithoutAGatewayDoesNotStart() {
+        assertThatThrownBy(() -> settings(Map.of(Setting.RELAY, "true")).addServicesTo(Ledger.builder()))
+                .isInstanceOf(SettingException.class)
+                .hasMessageContaining(Setting.GATEWAY_LISTEN.key());
     }
 
     @ParameterizedTest

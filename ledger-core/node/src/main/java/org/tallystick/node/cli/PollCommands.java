@@ -15,6 +15,7 @@ import org.tallystick.ballot.Registrar;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
@@ -96,12 +97,18 @@ final class PollCommands {
     static void requireContract(RunningNode node) {
         ContractId poll = new Poll().id();
         if (!node.ledger().state().schemas().containsKey(poll.name())) {
-            throw Exit.CONTRACTS.because(
-                    "this ledger has no polls; a governor adds them with tallystick propose polls");
+            throw Exit.CONTRACTS.because(whyNoPolls(node.versions()));
         } else if (node.ledger().state().codec(poll).isEmpty()) {
             throw Exit.USAGE.because(
                     "this node does not take part in polls; set trustee=true or relay=true, and restart it");
         }
+    }
+
+    static String whyNoPolls(Versions versions) {
+        String name = new Poll().id().name();
+        return versions.coming().stream().anyMatch(release -> release.name().equals(name))
+                ? "the contract poll is decided, but not in force yet; tallystick status shows what it waits for"
+                : "this ledger has no polls; a governor adds them with tallystick propose polls, and the others vote";
     }
 
     static void requirePoll(RunningNode node, String poll) {

@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.tallystick.ballot.PollVerifier;
+import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.Question;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.BlockHeader;
@@ -18,11 +21,29 @@ import org.tallystick.proof.VerificationResult;
  * What {@code verify-poll} says of a valid record. The record's texts are quoted, so that they cannot pass for a verdict.
  *
  * @param proof present if it ties the record to a ledger
- * @param phase where that proof shows the poll to stand
+ * @param rows what that proof shows of the poll, already compared with the record
  */
-record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, Optional<Phase> phase) {
+record PollRecordReport(
+        PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, Optional<Overview> rows) {
     boolean isVoid() {
-        return phase.equals(Optional.of(Phase.VOID));
+        return phase().equals(Optional.of(Phase.VOID));
+    }
+
+    /** The reader compares it with the letter's, since a genesis file can be of any ledger. */
+    private Optional<String> chainId() {
+        return proof.map(verified -> verified.proof().subject().chainId().toHex());
+    }
+
+    private Optional<Phase> phase() {
+        return rows.map(poll -> poll.head().phase());
+    }
+
+    /** The places of a question's winners, best first. Empty without a budget, and without a proof: a record has no costs. */
+    private Optional<List<Integer>> winnersOf(int question) {
+        return rows.filter(
+                        poll -> poll.terms().questions().get(question).budget().isPresent())
+                .flatMap(poll -> poll.head().result())
+                .map(result -> result.questions().get(question).winners());
     }
 
     String text() {
@@ -39,12 +60,15 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
         lines.add("Last event:  " + record.lastEvent().toHex());
         lines.add("Ledger:      "
                 + proof.map(PollRecordReport::tie).orElse("not checked; give --proof and --genesis for that"));
+        chainId().ifPresent(id -> lines.add("Chain id:    " + id));
         proof.ifPresent(verified -> verified.recoveries()
                 .forEach(recovery ->
                         lines.add("This holds only by the " + recovery.describe() + ", which you accepted.")));
         record.result().ifPresent(counts -> {
             for (int i = 0; i < counts.size(); i++) {
-                lines.addAll(linesOf(record.questions().get(i), counts.get(i)));
+                Question question = record.questions().get(i);
+                lines.addAll(linesOf(question, counts.get(i)));
+                winnersOf(i).ifPresent(winners -> lines.add("Winners within the budget: " + named(question, winners)));
             }
         });
         lines.add("");
@@ -68,6 +92,12 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
         return lines;
     }
 
+    private static String named(Question question, List<Integer> places) {
+        StringJoiner names = new StringJoiner(", ").setEmptyValue("none");
+        places.forEach(place -> names.add(SafeText.quote(question.options().get(place))));
+        return names.toString();
+    }
+
     private String verdict() {
         if (record.result().isPresent()) {
             return proof.isPresent()
@@ -78,7 +108,7 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
             return "VALID and VOID. The poll has closed below its minimum turnout, and has no result.";
         }
         return "NO RESULT. The record is right as far as it goes: "
-                + phase.map(shown -> "at that block the poll is " + shown + ".")
+                + phase().map(shown -> "at that block the poll is " + shown + ".")
                         .orElse("the poll is not counted, or the file is cut short.");
     }
 
@@ -94,10 +124,17 @@ record PollRecordReport(PollVerifier.Valid record, Optional<VerificationResult.V
                 "ballots", record.ballots(),
                 "replacedBallots", record.replacedBallots(),
                 "lastEvent", record.lastEvent().toHex(),
+                "chainId", chainId().orElse(null),
                 "block",
                         proof.map(verified -> verified.proof().subject().height())
                                 .orElse(null),
-                "phase", phase.orElse(null),
-                "result", record.result().orElse(null));
+                "phase", phase().orElse(null),
+                "result", record.result().orElse(null),
+                "winners",
+                        rows.flatMap(poll -> poll.head().result())
+                                .map(result -> result.questions().stream()
+                                        .map(QuestionResult::winners)
+                                        .toList())
+                                .orElse(null));
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import java.util.List;
 import java.util.StringJoiner;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Option;
@@ -7,11 +8,12 @@ import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.SafeText;
 
-/** The terms of a poll for the person who is to approve them, with what no program can check. */
+/** The terms of a poll in words. */
 final class PollTermsText {
     private PollTermsText() {}
 
-    static String of(Terms terms) {
+    /** What a voter must know: the questions with their numbered options, and the dates. */
+    static String forVoter(Terms terms) {
         StringJoiner text = new StringJoiner("\n")
                 .add("Poll " + terms.poll() + " of " + SafeText.line(terms.organiser()) + ": "
                         + SafeText.line(terms.name()));
@@ -21,8 +23,15 @@ final class PollTermsText {
         for (int place = 0; place < terms.questions().size(); place++) {
             addQuestion(text, terms, place);
         }
-        text.add("")
+        return text.add("")
                 .add("Open from " + terms.opens() + " until " + terms.closes())
+                .toString();
+    }
+
+    /** All terms, for the person who is to approve them, with what no program can check. */
+    static String of(Terms terms) {
+        StringJoiner text = new StringJoiner("\n")
+                .add(forVoter(terms))
                 .add("Trustees: " + terms.threshold() + " of " + SafeText.line(String.join(", ", terms.trustees())))
                 .add("Minimum turnout: " + terms.minTurnout())
                 .add("Voting codes: " + terms.credentials().size() + ", in the list "
@@ -41,12 +50,14 @@ final class PollTermsText {
                 question.min() == question.max() ? "" + question.max() : question.min() + " to " + question.max();
         text.add("")
                 .add("Question " + (place + 1) + ": " + SafeText.line(question.text()))
-                .add("Choose " + number + (question.blank() ? ", or vote blank" : "")
+                .add("Choose " + number + (question.blank() ? ", or none for a blank vote" : "")
                         + question.budget()
                                 .map(budget -> "; the budget is " + budget + " cents")
                                 .orElse(""));
-        for (Option option : terms.optionsOf(place)) {
-            text.add("  - " + (question.budget().isPresent() ? option.cost() + " cents: " : "")
+        List<Option> options = terms.optionsOf(place);
+        for (int i = 0; i < options.size(); i++) {
+            Option option = options.get(i);
+            text.add("  " + (i + 1) + ") " + (question.budget().isPresent() ? option.cost() + " cents: " : "")
                     + SafeText.line(option.text()));
         }
     }

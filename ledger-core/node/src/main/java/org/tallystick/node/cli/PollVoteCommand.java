@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.ballot.RelayVoter;
-import org.tallystick.contracts.poll.PollRecords;
 import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.PollRecords.Vote;
 import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Local;
@@ -37,7 +35,11 @@ import picocli.CommandLine.Parameters;
 final class PollVoteCommand implements Local {
     private static final int MAX_BALLOT_BYTES = 4_096;
 
-    @Option(names = "--relay", required = true, paramLabel = "URL", description = "A gateway. Repeatable.")
+    @Option(
+            names = "--relay",
+            required = true,
+            paramLabel = "URL",
+            description = "The gateway of a relay, as https://HOST. Repeatable.")
     private List<URI> gateways;
 
     @Option(names = "--chain", required = true, paramLabel = "ID", description = "The chain id, from the letter.")
@@ -62,9 +64,20 @@ final class PollVoteCommand implements Local {
                 lines.stream().skip(1).map(PollVoteCommand::choicesIn).toList();
         try {
             RelayVoter voter = new RelayVoter(gateways, lightClient());
-            return choices.isEmpty() ? show(voter, code) : received("", voter.vote(poll, code, choices));
+            Overview overview = voter.prove(poll);
+            return choices.isEmpty()
+                    ? show(voter, overview, code)
+                    : cast(voter, overview, RelayVoter.seal(overview, code, choices));
         } catch (RelayVoter.RefusedBallotException e) {
             throw Exit.REJECTED.because(e.getMessage());
+        } catch (IOException e) {
+            throw Exit.NOT_READY.because("no ballot was sent: " + e.getMessage());
+        }
+    }
+
+    private static Reply cast(RelayVoter voter, Overview overview, Bytes ballot) {
+        try {
+            return received("", voter.cast(overview, ballot));
         } catch (IOException e) {
             throw Exit.UNKNOWN.because(e.getMessage() + "; without answers this command shows what the ledger has");
         }
@@ -100,10 +113,9 @@ final class PollVoteCommand implements Local {
         return LightClient.of(genesis, engine::finalityVerifier);
     }
 
-    private Reply show(RelayVoter voter, String code) throws IOException {
-        Overview overview = voter.prove(poll);
-        String questions =
-                inWords(overview.terms()) + "The poll is " + overview.head().phase() + ".\n";
+    private Reply show(RelayVoter voter, Overview overview, String code) throws IOException {
+        String questions = PollTermsText.forVoter(overview.terms()) + "\nThe poll is "
+                + overview.head().phase() + ".\n";
         if (overview.election().isEmpty()) { // its list may be incomplete
             return Reply.of(Exit.NOT_READY, questions + "It has not opened, so the code was not looked up.");
         }
@@ -125,20 +137,5 @@ final class PollVoteCommand implements Local {
                 .with("listed", true)
                 .with("number", vote.number())
                 .with("tracker", tracker);
-    }
-
-    private static String inWords(Terms terms) {
-        StringBuilder text = new StringBuilder(terms.name() + "\n");
-        for (int place = 0; place < terms.questions().size(); place++) {
-            QuestionTerms question = terms.questions().get(place);
-            String count = question.min() == question.max() ? "" : question.min() + " to ";
-            text.append(question.text() + " Choose " + count + question.max() + (question.blank() ? ", or none" : ""));
-            List<PollRecords.Option> options = terms.optionsOf(place);
-            for (int option = 0; option < options.size(); option++) {
-                text.append("\n  " + (option + 1) + " " + options.get(option).text());
-            }
-            text.append('\n');
-        }
-        return text.toString();
     }
 }

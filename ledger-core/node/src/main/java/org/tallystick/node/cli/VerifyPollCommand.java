@@ -12,7 +12,6 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -116,18 +115,16 @@ final class VerifyPollCommand {
                     : reject(program, fault, rejected.message());
         }
         PollVerifier.Valid record = (PollVerifier.Valid) verdict;
-        Optional<Phase> phase = Optional.empty();
+        Optional<Overview> rows = proof.flatMap(verified -> rowsOf(record.poll(), verified));
         if (proof.isPresent()) {
-            Optional<Overview> rows = rowsOf(record.poll(), proof.get());
             Optional<String> difference = rows.isPresent()
                     ? record.differenceFrom(rows.get())
                     : Optional.of("the proof does not have the rows of the poll " + record.poll());
             if (difference.isPresent()) {
                 return reject(program, "NOT_THE_LEDGERS", difference.get());
             }
-            phase = Optional.of(rows.get().head().phase());
         }
-        PollRecordReport report = new PollRecordReport(record, proof, phase);
+        PollRecordReport report = new PollRecordReport(record, proof, rows);
         program.print(report.text(), report.json());
         return record.result().isPresent() || report.isVoid() || mayBeUnfinished ? VALID : NO_RESULT;
     }

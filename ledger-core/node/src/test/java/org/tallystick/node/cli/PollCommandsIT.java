@@ -88,12 +88,15 @@ class PollCommandsIT {
             String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
                     + " " + poll + " --ballot ";
-            assertThat(here(vote + ballot(), Exit.NOT_READY)).contains("2 A playground", "not looked up");
+            assertThat(here(vote + ballot(), Exit.NOT_READY))
+                    .contains("2) 4000000 cents: A playground", "not looked up");
             consentAndAwaitOpening(poll);
             atNode("poll-export " + poll + " early", Exit.OK);
 
-            assertThat(here(vote + ballot(), Exit.OK)).contains("2 A playground", "has not voted");
+            assertThat(here(vote + ballot(), Exit.OK)).contains("2) 4000000 cents: A playground", "has not voted");
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
+            assertThat(here(vote.replace(poll, "NoSuchPoll23456") + ballot("1", "1"), Exit.NOT_READY))
+                    .contains("no ballot was sent", "no such poll");
             String received = here(vote + ballot("none", "1,2"), Exit.OK);
             assertThat(here(vote + ballot(), Exit.OK)).endsWith(received);
             assertThat(here(vote + ballot("1", "1"), Exit.REJECTED)).contains("the first is final");
@@ -128,7 +131,8 @@ class PollCommandsIT {
                 + ".bel --proof ";
         Exit rejected = Exit.values()[1];
         assertThat(here(verify + "out/" + poll + ".proof", Exit.OK))
-                .contains("whole record as of block", "NO RESULT", "the poll is OPEN");
+                .contains("whole record as of block", "NO RESULT", "the poll is OPEN")
+                .contains("Chain id:    " + node.ledger().chainId());
         assertThat(here(verify + "early/" + poll + ".proof", rejected)).contains("NOT_THE_LEDGERS", "last event");
         assertThat(here(verify + "list.txt", rejected)).contains("proves nothing");
     }

@@ -14,7 +14,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class PollTermsTextTest {
-    private static Terms terms(String name, int minTurnout) {
+    static Terms terms(String name, int minTurnout) {
         return new Terms(
                 "Poll",
                 "delft",
@@ -39,12 +39,12 @@ class PollTermsTextTest {
                 Description: For the north
 
                 Question 1: A bridge?
-                Choose 1, or vote blank
-                  - Yes
+                Choose 1, or none for a blank vote
+                  1) Yes
 
                 Question 2: Which plans?
                 Choose 0 to 2; the budget is 900 cents
-                  - 500 cents: Trees
+                  1) 500 cents: Trees
 
                 Open from 2030-01-01T00:00:00Z until 2030-02-01T00:00:00Z
                 Trustees: 2 of delft, gouda, leiden

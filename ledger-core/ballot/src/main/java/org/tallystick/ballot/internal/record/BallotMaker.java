@@ -88,7 +88,7 @@ public final class BallotMaker {
         List<Question> questions = election.questions();
         if (selected.size() != questions.size()) {
             throw new IllegalArgumentException(
-                    "the poll has " + questions.size() + " questions, not " + selected.size());
+                    "the poll has " + questions.size() + " questions, but the ballot answers " + selected.size());
         }
         List<List<Integer>> values = new ArrayList<>();
         for (int i = 0; i < questions.size(); i++) {
