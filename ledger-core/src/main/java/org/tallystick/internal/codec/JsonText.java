@@ -1,6 +1,7 @@
 package org.tallystick.internal.codec;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,14 +72,37 @@ public final class JsonText {
 
     /** Writes a value on one line if it fits. {@code lineBreak} is followed by the indentation of the value's own line. */
     private static String print(Object value, String lineBreak) {
-        String line = oneLine(value);
-        int width = isFlatObject(value) ? WIDTH_OF_FLAT : WIDTH;
-        if (!isNested(value) || line.length() + lineBreak.length() <= width) {
-            return line;
+        if (!isNested(value)) {
+            return scalar(value);
+        }
+        int room = (isFlatObject(value) ? WIDTH_OF_FLAT : WIDTH) - lineBreak.length();
+        if (mostRoomAfter(value, room) >= 0) {
+            String line = oneLine(value);
+            if (line.length() <= room) {
+                return line;
+            }
         }
         String innerBreak = lineBreak + INDENT;
         List<String> parts = parts(value, part -> print(part, innerBreak));
         return inBrackets(value, innerBreak + String.join("," + innerBreak, parts) + lineBreak);
+    }
+
+    /**
+     * An upper bound of the room that a value leaves on its line. It stops counting below zero, so that a large value is not
+     * written out once for each level of its nesting.
+     */
+    private static int mostRoomAfter(Object value, int room) {
+        if (value instanceof Map.Entry<?, ?> member) {
+            return mostRoomAfter(member.getValue(), mostRoomAfter(member.getKey(), room));
+        } else if (!isNested(value)) {
+            return room - value.toString().length();
+        }
+        Iterator<?> parts = (value instanceof Map<?, ?> members ? members.entrySet() : (List<?>) value).iterator();
+        int left = room - "[]".length();
+        while (left >= 0 && parts.hasNext()) {
+            left = mostRoomAfter(parts.next(), left);
+        }
+        return left;
     }
 
     private static String oneLine(Object value) {

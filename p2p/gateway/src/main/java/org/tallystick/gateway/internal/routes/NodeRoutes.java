@@ -30,6 +30,7 @@ import org.tallystick.model.Validator;
 public final class NodeRoutes {
     private final Ledger ledger;
     private final boolean hasApplication;
+    private HttpAnswer genesisAnswer; // null until the first request
 
     public NodeRoutes(Ledger ledger, boolean hasApplication) {
         this.ledger = ledger;
@@ -61,7 +62,7 @@ public final class NodeRoutes {
                         .summary("The genesis, as bytes and as a genesis file")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.BLOCKS)
-                        .answerJson(GenesisDocument.class, request -> genesis()));
+                        .answer(AnswerFormat.json(GenesisDocument.class), request -> genesis()));
     }
 
     /** A probe waits for no worker. It reports the health, with the status 503 unless the health is good enough. */
@@ -85,9 +86,15 @@ public final class NodeRoutes {
         return HttpAnswer.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(text));
     }
 
-    private GenesisDocument genesis() {
-        Genesis genesis = ledger.genesis().withoutClasses();
-        return new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis));
+    /** Made once: every client asks for it when it connects, and with many contracts it is large. */
+    private synchronized HttpAnswer genesis() {
+        if (genesisAnswer == null) {
+            Genesis genesis = ledger.genesis().withoutClasses();
+            genesisAnswer = HttpAnswer.json(
+                    HttpStatus.OK,
+                    new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis)));
+        }
+        return genesisAnswer;
     }
 
     private NodeStatus status() {
