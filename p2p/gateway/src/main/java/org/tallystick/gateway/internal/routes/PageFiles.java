@@ -176,19 +176,34 @@ public final class PageFiles {
                         && !GZIP_REFUSED.matcher(coding).matches());
     }
 
-    private static byte[] asServed(String file, byte[] source) {
-        boolean isOwnModule = file.endsWith(".js") && PATHS.contains(file);
-        return isOwnModule
-                ? DocComments.removedFrom(new String(source, StandardCharsets.UTF_8))
-                        .getBytes(StandardCharsets.UTF_8)
-                : source;
+    private Bytes asServed(String file) {
+        if (file.endsWith(".js") && PATHS.contains(file)) {
+            return Bytes.utf8(DocComments.removedFrom(textOf(file)));
+        } else if (file.endsWith(".css")) {
+            String folder = file.substring(0, file.lastIndexOf('/') + 1);
+            return Bytes.utf8(StyleImports.resolvedIn(textOf(file), path -> Optional.of(folder + path)
+                    .filter(sources::containsKey)
+                    .map(this::textOf)));
+        }
+        return Bytes.wrap(read(file));
+    }
+
+    private String textOf(String file) {
+        return new String(read(file), StandardCharsets.UTF_8);
+    }
+
+    private byte[] read(String file) {
+        try (InputStream in = sources.get(file).openStream()) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private HttpAnswer load(FileVariant variant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (InputStream in = sources.get(variant.file()).openStream();
-                OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
-            out.write(asServed(variant.file(), in.readAllBytes()));
+        try (OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
+            out.write(asServed(variant.file()).toArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

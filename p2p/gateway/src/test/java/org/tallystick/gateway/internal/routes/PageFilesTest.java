@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -37,6 +38,14 @@ class PageFilesTest {
         for (String other : new String[] {tagOf("/words.js", "identity"), tagOf("/page.js", "gzip"), ""}) {
             assertThat(get("/page.js", Map.of("if-none-match", other)).status()).isEqualTo(HttpStatus.OK);
         }
+    }
+
+    @Test
+    void aStyleSheetComesWithThoseThatItImports() {
+        String page = new String(get("/page.css", Map.of()).body().toArray(), UTF_8);
+        String charts = new String(get("/charts.css", Map.of()).body().toArray(), UTF_8);
+
+        assertThat(page).contains(charts).doesNotContain("@import");
     }
 
     @Test
