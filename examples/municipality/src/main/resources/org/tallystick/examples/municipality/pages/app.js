@@ -3,6 +3,7 @@ import { t } from './common/texts.js';
 import { loadTown, town } from './common/town.js';
 import { trialBar } from './common/trial.js';
 import { el, startApplication } from './kit/kit.js';
+import { afterSignIn } from './kit/staff.js';
 
 startApplication({
   name: () => town.name,
@@ -10,20 +11,20 @@ startApplication({
     '': () => import('./roles/welcome.js'),
     holder: () => import('./holder/role.js'),
     till: () => import('./till/role.js'),
-    office: () => import('./roles/office.js'),
-    audit: () => import('./audit/role.js'),
-    contracts: () => import('./roles/contracts.js'),
+    office: afterSignIn(t('office.name'), () => import('./roles/office.js')),
+    audit: afterSignIn(t('audit.name'), () => import('./audit/role.js')),
+    contracts: afterSignIn(t('contracts.name'), () => import('./roles/contracts.js')),
     supplier: () => import('./suppliers/role.js'),
     care: () => import('./care/office-role.js'),
     carer: () => import('./care/carer-role.js'),
     midwife: () => import('./care/midwife-role.js'),
     mother: () => import('./care/mother-role.js'),
-    desk: () => import('./roles/desk.js'),
+    desk: afterSignIn(t('desk.name'), () => import('./roles/desk.js')),
     papers: () => import('./certificates/role.js'),
     check: () => import('./check/role.js'),
     notary: () => import('./notary/role.js'),
     advice: () => import('./advice/role.js'),
-    polls: () => import('./polls/role.js'),
+    polls: afterSignIn(t('polls.name'), () => import('./polls/role.js')),
     results: () => import('./results/role.js'),
   },
   load: loadTown,

@@ -181,9 +181,11 @@ public final class PageFiles {
             return Bytes.utf8(DocComments.removedFrom(textOf(file)));
         } else if (file.endsWith(".css")) {
             String folder = file.substring(0, file.lastIndexOf('/') + 1);
-            return Bytes.utf8(StyleImports.resolvedIn(textOf(file), path -> Optional.of(folder + path)
-                    .filter(sources::containsKey)
-                    .map(this::textOf)));
+            return Bytes.utf8(StyleImports.resolvedIn(
+                    textOf(file),
+                    path -> Optional.of(folder + path)
+                            .filter(sources::containsKey)
+                            .map(this::textOf)));
         }
         return Bytes.wrap(read(file));
     }

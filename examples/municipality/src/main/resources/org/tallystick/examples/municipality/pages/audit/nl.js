@@ -1,5 +1,4 @@
 export default {
-  'role.name': 'Controle',
   'role.more': 'Meer',
   'role.staff': 'Medewerkers van de gemeente',
   'role.ownStaff': 'Onze eigen medewerkers',

@@ -20,11 +20,6 @@ import { drawTotals } from './totals.js';
 
 export * from '../kit/staff.js';
 
-/** @returns {string} */
-export function name() {
-  return t('role.name');
-}
-
 /**
  * The screens that share the last tab. Those with a `tab` are listed on it.
  * @type {Record<string, Screen>}

@@ -26,6 +26,8 @@ export default {
   'welcome.vote': 'Vote with my letter',
   'welcome.results': 'See the results',
   'welcome.pollsOffice': 'I organise polls',
+  'audit.name': 'Audit',
+  'polls.name': 'Polls',
   'desk.name': 'Civil affairs',
   'contracts.name': 'Agreements',
   'office.name': 'Office',

@@ -26,6 +26,8 @@ export default {
   'welcome.vote': 'Stem met mijn brief',
   'welcome.results': 'Bekijk de uitslagen',
   'welcome.pollsOffice': 'Ik organiseer peilingen',
+  'audit.name': 'Controle',
+  'polls.name': 'Peilingen',
   'desk.name': 'Burgerzaken',
   'contracts.name': 'Overeenkomsten',
   'office.name': 'Kantoor',

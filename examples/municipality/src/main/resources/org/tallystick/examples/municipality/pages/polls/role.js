@@ -16,11 +16,6 @@ import { drawVoters } from './voters.js';
 
 export * from '../kit/staff.js';
 
-/** @returns {string} */
-export function name() {
-  return t('list.title');
-}
-
 /** @type {Record<string, Screen>} */
 export const screens = {
   '': { tab: t('list.title'), title: t('list.title'), draw: drawList },

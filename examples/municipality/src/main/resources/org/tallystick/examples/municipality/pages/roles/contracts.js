@@ -15,11 +15,6 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
-/** @returns {string} */
-export function name() {
-  return t('contracts.name');
-}
-
 /** @type {Record<string, Screen>} */
 export const screens = {
   ...overview,

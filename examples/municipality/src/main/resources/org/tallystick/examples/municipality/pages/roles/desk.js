@@ -8,11 +8,6 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
-/** @returns {string} */
-export function name() {
-  return t('desk.name');
-}
-
 /** @type {Record<string, Screen>} */
 export const screens = {
   ...certificates,

@@ -16,11 +16,6 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
-/** @returns {string} */
-export function name() {
-  return t('office.name');
-}
-
 /** @type {Record<string, Screen>} */
 export const screens = {
   ...schemes,
