@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +95,9 @@ public final class PollStory {
     }
 
     private StoryFigures liveAndReckon(PollPlan plan, Path base) throws IOException {
-        GenesisFile.save(Path.of(base + ".genesis.json"), town.ledger().genesis());
+        Path genesis = Path.of(base + ".genesis.json");
+        Files.deleteIfExists(genesis); // that of an earlier run, whose records are replaced too
+        GenesisFile.save(genesis, town.ledger().genesis());
         TillTraffic till = new TillTraffic(town);
         log.accept("families can pay in the shops");
         List<StoryPoll> polls = open(plan);

@@ -20,6 +20,7 @@ class PollStoryIT {
     void everyBallotIsCountedAndNoSecretIsFound(@TempDir Path directory) throws IOException {
         Path home = directory.resolve("town");
         Files.writeString(Files.createDirectories(home).resolve("planted.log"), "Lindelaan 100");
+        Files.writeString(directory.resolve("poll.genesis.json"), "of an earlier run");
 
         StoryFigures figures = PollStory.live(
                 home, PollPlan.ofPercent(PollPlan.MIN_PERCENT), directory.resolve("poll"), System.out::println);
