@@ -2,6 +2,7 @@ package org.tallystick.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +124,11 @@ class CertificateLedgerIT {
             account.call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
                     .join()
                     .resultOrThrow();
+            if (calls[0] instanceof SetDelay) {
+                // The new epoch begins some blocks later, and would void a proposal that is made before it.
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> ledger.config().epoch() == 1);
+            }
             return ledger.prove(new Everything()).join().resultOrThrow().toBytes();
         }
     }
