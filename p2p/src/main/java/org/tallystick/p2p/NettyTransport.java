@@ -42,6 +42,16 @@ public final class NettyTransport implements Transport {
                 address, Optional.empty(), List.of(), TransportLimits.DEFAULT, TransportTimings.DEFAULT, true));
     }
 
+    /** Puts a ledger on a port that it shares with others, with the port's settings and addresses to connect to. */
+    public static NettyTransport on(PeerPort port) {
+        return new NettyTransport(port.settings);
+    }
+
+    /** Opens a port with these settings, for many ledgers. The caller closes it after them. */
+    public PeerPort openPort() {
+        return new PeerPort(settings);
+    }
+
     /** The same with the addresses to connect to, which may include this node's own; they replace those given before. */
     public NettyTransport bootstrap(List<InetSocketAddress> addresses) {
         return new NettyTransport(new Settings(
