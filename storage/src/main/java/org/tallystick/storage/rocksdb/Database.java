@@ -9,9 +9,11 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -32,21 +34,28 @@ final class Database implements AutoCloseable {
     private final Map<ColumnFamily, ColumnFamilyHandle> columns = new EnumMap<>(ColumnFamily.class);
     private final Map<ColumnFamily, Integer> families = new EnumMap<>(ColumnFamily.class);
     private final Path directory;
+    private final RocksDbOptions options;
+    private final RocksDbMemory memory;
+    private final Cache cache;
     private RocksDB rocks;
+    private boolean closed;
 
-    private Database(Path directory) {
+    private Database(Path directory, RocksDbOptions options, RocksDbMemory memory) {
         this.directory = directory;
+        this.options = options;
+        this.memory = memory;
+        this.cache = memory.acquire();
     }
 
     /** Opens or makes the database and rejects one that is not what is expected. */
-    static Database open(Path directory, RocksDbOptions options, Format expected) {
-        return open(directory, database -> database.open(options, expected));
+    static Database open(Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected) {
+        return open(directory, options, memory, database -> database.open(expected));
     }
 
     /** Opens a database read-only, with as little memory as possible. */
     static Database openToRead(Path directory, RocksDbOptions options, Format expected) {
         RocksDbOptions small = new RocksDbOptions(options.writeBufferBytes(), MIN_CACHE, MIN_FILES, 1);
-        return open(directory, database -> database.openToRead(small, expected));
+        return open(directory, small, RocksDbMemory.ofOneStore(MIN_CACHE), database -> database.openToRead(expected));
     }
 
     /** Opens a database. */
@@ -55,9 +64,9 @@ final class Database implements AutoCloseable {
         void run(Database database) throws RocksDBException;
     }
 
-    private static Database open(Path directory, Opening opening) {
+    private static Database open(Path directory, RocksDbOptions options, RocksDbMemory memory, Opening opening) {
         NativeLibrary.load();
-        Database database = new Database(directory);
+        Database database = new Database(directory, options, memory);
         try {
             opening.run(database);
             return database;
@@ -70,8 +79,9 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private void openToRead(RocksDbOptions options, Format expected) throws RocksDBException {
-        Map<String, ColumnFamilyHandle> found = openExisting(new Tuning(options, natives), RocksDB::openReadOnly);
+    private void openToRead(Format expected) throws RocksDBException {
+        Map<String, ColumnFamilyHandle> found =
+                openExisting(new Tuning(options, cache, natives), RocksDB::openReadOnly);
         byte[] record = rocks.get(found.get(DEFAULT_COLUMN_FAMILY), Format.key());
         if (record == null) {
             throw new StorageException(StorageException.Kind.CORRUPT, directory + " has lost its format record");
@@ -85,8 +95,8 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private void open(RocksDbOptions options, Format expected) throws RocksDBException {
-        Tuning tuning = new Tuning(options, natives);
+    private void open(Format expected) throws RocksDBException {
+        Tuning tuning = new Tuning(options, cache, natives);
         Map<String, ColumnFamilyHandle> found = openExisting(tuning, RocksDB::open);
         ColumnFamilyHandle ours = found.get(DEFAULT_COLUMN_FAMILY);
         byte[] record = rocks.get(ours, Format.key());
@@ -213,10 +223,26 @@ final class Database implements AutoCloseable {
         return families.get(column);
     }
 
+    /** Adds the write buffers to the budget of their memory; see {@link WriteBufferBudget#join}. */
+    WriteBufferBudget.Share joinWriteBuffers(Runnable flush) {
+        return memory.writeBuffers().join(options.writeBufferBytes(), flush);
+    }
+
+    /** Starts to write all write buffers to disk, and does not wait for it. */
+    void startFlush() throws RocksDBException {
+        try (FlushOptions inBackground =
+                new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+            rocks.flush(inBackground, List.copyOf(columns.values()));
+        }
+    }
+
     /** Frees everything native; idempotent. */
     @Override
     public void close() {
-        natives.close();
-        BackgroundThreads.renew();
+        if (!closed) {
+            closed = true;
+            natives.close();
+            memory.release();
+        }
     }
 }

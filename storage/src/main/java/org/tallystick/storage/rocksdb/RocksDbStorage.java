@@ -25,12 +25,19 @@ import org.tallystick.spi.storage.StorageException;
  * its few background threads, until its class loader is collected.
  */
 public final class RocksDbStorage implements Storage {
+    private static final long MIN_QUOTA = 4L << 20;
+
     private final Path directory;
     private final RocksDbOptions options;
     private final Optional<StoreWitness> witness;
+    private final RocksDbMemory memory;
+    private final long quota;
     private volatile boolean opened;
 
-    private RocksDbStorage(Path directory, RocksDbOptions options, Optional<StoreWitness> witness) {
+    private RocksDbStorage(
+            Path directory, RocksDbOptions options, Optional<StoreWitness> witness, RocksDbMemory memory, long quota) {
+        this.memory = memory;
+        this.quota = quota;
         this.witness = witness;
         this.directory = directory.toAbsolutePath().normalize();
         this.options = Objects.requireNonNull(options, "options");
@@ -43,7 +50,12 @@ public final class RocksDbStorage implements Storage {
 
     /** Keeps the ledger in a directory, with the given limits. */
     public static RocksDbStorage at(Path directory, RocksDbOptions options) {
-        return new RocksDbStorage(directory, options, Optional.empty());
+        return new RocksDbStorage(
+                directory,
+                options,
+                Optional.empty(),
+                RocksDbMemory.ofOneStore(options.blockCacheBytes()),
+                DiskQuota.NONE);
     }
 
     /**
@@ -54,8 +66,27 @@ public final class RocksDbStorage implements Storage {
      * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, once
      */
     public RocksDbStorage witnessedBy(Path file, Set<String> declaredLosses) {
-        return new RocksDbStorage(
-                directory, options, Optional.of(new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses))));
+        StoreWitness noted = new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses));
+        return new RocksDbStorage(directory, options, Optional.of(noted), memory, quota);
+    }
+
+    /** The same storage with memory that other stores use too. The size of the block cache in its options is then ignored. */
+    public RocksDbStorage sharing(RocksDbMemory shared) {
+        return new RocksDbStorage(directory, options, witness, Objects.requireNonNull(shared, "shared"), quota);
+    }
+
+    /**
+     * The same storage with a bound on the size of its files, so that one ledger cannot fill the disk of others. At the bound the
+     * node acts as on a full disk: it answers reads, stops voting, and names the quota in its health. The last block and a
+     * compaction can exceed the bound.
+     *
+     * @param bytes at least 4 MiB; the logs of a busy ledger alone can take 100 MiB
+     */
+    public RocksDbStorage quota(long bytes) {
+        if (bytes < MIN_QUOTA) {
+            throw new IllegalArgumentException("a disk quota must be at least " + MIN_QUOTA + " bytes, not " + bytes);
+        }
+        return new RocksDbStorage(directory, options, witness, memory, bytes);
     }
 
     /** Whether the directory has a ledger now, also a quarantined one. Changes nothing, whereas {@link #open} would make one. */
@@ -106,7 +137,7 @@ public final class RocksDbStorage implements Storage {
     private LedgerStore open(Format expected, DirectoryLock lock) throws IOException {
         Path databaseDirectory = directory.resolve("db");
         Directories.requireDatabaseOrNothing(databaseDirectory);
-        Database database = Database.open(databaseDirectory, options, expected);
+        Database database = Database.open(databaseDirectory, options, memory, expected);
         try {
             if (witness.isPresent()) {
                 witness.get().record();
@@ -114,7 +145,7 @@ public final class RocksDbStorage implements Storage {
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
             opened = true;
-            return new RocksDbStore(directory, lock, database, journal);
+            return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, quota));
         } catch (RuntimeException | Error e) {
             database.close();
             throw e;
@@ -127,6 +158,9 @@ public final class RocksDbStorage implements Storage {
             throw new StorageException(
                     StorageException.Kind.IO,
                     "the ledger in " + directory + " has disappeared; mount its volume again");
+        }
+        if (opened) {
+            new DiskQuota(directory, quota).requireRoom();
         }
         try {
             Interrupts.shield(() -> {

@@ -1,6 +1,5 @@
 package org.tallystick.storage.rocksdb;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +11,8 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.OwnThread;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -24,10 +25,17 @@ import org.tallystick.spi.storage.WriteBatch;
  * lock, because native code does not notice that what it works on has been freed.
  */
 final class RocksDbStore implements LedgerStore {
+    private static final Logger LOG = LoggerFactory.getLogger(RocksDbStore.class);
+
+    /** What a write buffer needs for a change, beside its bytes. */
+    private static final int BUFFER_BYTES_PER_CHANGE = 32;
+
     private final Path directory;
     private final DirectoryLock directoryLock;
     private final Database database;
     private final SegmentedJournal journal;
+    private final DiskQuota quota;
+    private final WriteBufferBudget.Share writeBuffers;
     private final Natives natives = new Natives();
     private final ReadOptions current;
     private final WriteOptions synced;
@@ -36,13 +44,16 @@ final class RocksDbStore implements LedgerStore {
     private volatile boolean closing;
     private volatile StorageException failedCommit;
 
-    RocksDbStore(Path directory, DirectoryLock directoryLock, Database database, SegmentedJournal journal) {
+    RocksDbStore(
+            Path directory, DirectoryLock directoryLock, Database database, SegmentedJournal journal, DiskQuota quota) {
+        this.quota = quota;
         this.directory = directory;
         this.directoryLock = directoryLock;
         this.database = database;
         this.journal = journal;
         this.current = natives.own(new ReadOptions());
         this.synced = natives.own(new WriteOptions()).setSync(true);
+        this.writeBuffers = database.joinWriteBuffers(this::startFlush);
     }
 
     @Override
@@ -52,7 +63,10 @@ final class RocksDbStore implements LedgerStore {
             requireNoFailedCommit();
             directoryLock.requireHeld();
             if (!batch.changes().isEmpty()) {
+                quota.charge(batch.sizeInBytes());
                 write(SerializedBatch.of(batch, database::family));
+                writeBuffers.written(batch.sizeInBytes()
+                        + (long) BUFFER_BYTES_PER_CHANGE * batch.changes().size());
             }
         } catch (RocksDBException e) {
             StorageException failure = Failures.of("cannot commit to", directory, e);
@@ -66,6 +80,21 @@ final class RocksDbStore implements LedgerStore {
     private void write(byte[] serialized) throws RocksDBException {
         try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(serialized)) {
             database.rocks().write(synced, changes);
+        }
+    }
+
+    /** Runs on the thread of any store with the same memory, which must not wait for this one or share its failures. */
+    private void startFlush() {
+        if (lock.readLock().tryLock()) {
+            try {
+                if (!closing) {
+                    database.startFlush();
+                }
+            } catch (RocksDBException e) {
+                LOG.warn("the write buffers of {} cannot be flushed", directory, e); // its next commit fails too
+            } finally {
+                leave();
+            }
         }
     }
 
@@ -186,12 +215,7 @@ final class RocksDbStore implements LedgerStore {
     @Override
     public long sizeInBytes() {
         requireNotClosing();
-        try {
-            return Directories.sizeInBytes(directory.resolve("db"))
-                    + Directories.sizeInBytes(directory.resolve("votes"));
-        } catch (IOException e) {
-            throw Failures.of("cannot measure", directory, e);
-        }
+        return quota.usedBytes();
     }
 
     @Override
@@ -202,6 +226,7 @@ final class RocksDbStore implements LedgerStore {
         closing = true;
         lock.writeLock().lock();
         try {
+            writeBuffers.close();
             journal.close();
             OwnThread.call("close", () -> {
                 snapshots.forEach(RocksDbSnapshot::free);

@@ -10,7 +10,6 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.WALRecoveryMode;
 import org.tallystick.spi.storage.ColumnFamily;
 
@@ -32,10 +31,10 @@ final class Tuning {
     private final Cache cache;
     private final BloomFilter bloom;
 
-    Tuning(RocksDbOptions options, Natives natives) {
+    Tuning(RocksDbOptions options, Cache cache, Natives natives) {
         this.options = options;
         this.natives = natives;
-        this.cache = natives.own(new LRUCache(options.blockCacheBytes()));
+        this.cache = cache;
         this.bloom = natives.own(new BloomFilter(BLOOM_BITS_PER_KEY));
     }
 

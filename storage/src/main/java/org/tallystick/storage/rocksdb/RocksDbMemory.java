@@ -1,0 +1,68 @@
+package org.tallystick.storage.rocksdb;
+
+import java.util.Objects;
+import org.rocksdb.Cache;
+import org.rocksdb.LRUCache;
+
+/**
+ * One budget of memory outside the heap for the stores of many ledgers; see {@link RocksDbStorage#sharing}.
+ *
+ * <p>Half of it is a block cache that all stores use. The other half is for write buffers: when these exceed it together, the store
+ * that holds the most writes its buffers to disk. Each open store needs some hundred kilobytes beside the budget.
+ *
+ * <p>The memory is taken when the first store opens, and freed when the last one closes. Safe for use by several threads.
+ */
+public final class RocksDbMemory {
+    private static final long MIN_BYTES = 16L << 20;
+    private static final long MAX_BYTES = 1L << 40;
+
+    private final long cacheBytes;
+    private final WriteBufferBudget writeBuffers;
+    private Cache cache; // guarded by this; null while there are no users
+    private int users; // guarded by this
+
+    private RocksDbMemory(long cacheBytes, long writeBufferBytes) {
+        this.cacheBytes = cacheBytes;
+        this.writeBuffers = new WriteBufferBudget(writeBufferBytes);
+    }
+
+    /**
+     * A budget that no store uses yet.
+     *
+     * @param bytes from 16 MiB to 1 TiB
+     */
+    public static RocksDbMemory of(long bytes) {
+        if (bytes < MIN_BYTES || bytes > MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "the memory of the stores must be from " + MIN_BYTES + " to " + MAX_BYTES + " bytes, not " + bytes);
+        }
+        return new RocksDbMemory(bytes / 2, bytes / 2);
+    }
+
+    /** The budget of a store that shares nothing. RocksDB itself bounds the write buffers of one store. */
+    static RocksDbMemory ofOneStore(long cacheBytes) {
+        return new RocksDbMemory(cacheBytes, Long.MAX_VALUE);
+    }
+
+    WriteBufferBudget writeBuffers() {
+        return writeBuffers;
+    }
+
+    /** The block cache, for a database that is being opened; {@link #release} must follow when that is closed. */
+    synchronized Cache acquire() {
+        if (users == 0) {
+            cache = new LRUCache(cacheBytes);
+        }
+        users++;
+        return Objects.requireNonNull(cache);
+    }
+
+    synchronized void release() {
+        users--;
+        if (users == 0) {
+            cache.close();
+            cache = null;
+            BackgroundThreads.renew(); // not earlier: it delays the flushes of the other stores
+        }
+    }
+}
