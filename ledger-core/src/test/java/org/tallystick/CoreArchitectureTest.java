@@ -173,12 +173,12 @@ class CoreArchitectureTest extends ArchitectureContract {
                         .that()
                         .resideInAPackage("org.tallystick.api..")
                         .and()
-                        .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Governance|Stores)(\\$.*)?")
+                        .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Governance|Host|Stores)(\\$.*)?")
                         .should()
                         .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
                                 .and(not(resideInAnyPackage(packagesOf("codec internal.files")))))
                         .because(
-                                "the API is interfaces and values; only LedgerBuilder, LedgerStores and the packaging in LedgerGovernance use what is behind them"));
+                                "the API is interfaces and values; only LedgerBuilder, LedgerHost, LedgerStores and the packaging in LedgerGovernance use what is behind them"));
     }
 
     @Test

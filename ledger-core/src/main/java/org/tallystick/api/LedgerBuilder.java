@@ -58,6 +58,10 @@ public final class LedgerBuilder {
     private final Set<Hash> acceptedCode = new HashSet<>();
     private boolean acceptsDecidedCode;
     private Optional<AccountId> governor = Optional.empty();
+
+    @SuppressWarnings("UnusedVariable")
+    private Optional<LedgerHost> host = Optional.empty();
+
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -93,6 +97,15 @@ public final class LedgerBuilder {
      */
     public LedgerBuilder additionalValidatorKey(Signer value) {
         furtherKeys.add(Objects.requireNonNull(value, "key"));
+        return this;
+    }
+
+    /**
+     * Makes the ledger a tenant of a host, whose threads and memory it shares with other ledgers. Closing the ledger leaves the
+     * host open. Without this call the ledger has a host of its own.
+     */
+    public LedgerBuilder host(LedgerHost value) {
+        host = Optional.of(value);
         return this;
     }
 

@@ -1,8 +1,10 @@
 package org.tallystick.api;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
 /** Metrics, peers, backup and repair of a running node. For a store that no node has open see {@link LedgerStores}. */
@@ -29,4 +31,18 @@ public interface LedgerOperations {
 
     /** The address on which this node accepts peers, such as {@code 127.0.0.1:30303}. */
     String listenAddress();
+
+    /**
+     * Threads and timers for a {@link LedgerService}, on this ledger's share of its {@link LedgerHost}. An executor without tasks
+     * has no thread. The clock is the system's, and what a task throws is logged. The service closes the runtime.
+     *
+     * @param name the first part of its threads' names
+     * @param drain how long closing the runtime lets accepted tasks run before it interrupts them
+     */
+    NodeRuntime newRuntime(String name, Duration drain);
+
+    /** The same with ten seconds to drain. */
+    default NodeRuntime newRuntime(String name) {
+        return newRuntime(name, Duration.ofSeconds(10));
+    }
 }

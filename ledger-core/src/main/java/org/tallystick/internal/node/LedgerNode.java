@@ -48,6 +48,7 @@ import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Evidence;
@@ -58,6 +59,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
 /** The ledger that the application sees; delegates to the node that runs now. */
@@ -395,6 +397,11 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public String listenAddress() {
         return node().peerNetwork().listenAddress();
+    }
+
+    @Override
+    public NodeRuntime newRuntime(String name, Duration drain) {
+        return new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, drain);
     }
 
     @Override

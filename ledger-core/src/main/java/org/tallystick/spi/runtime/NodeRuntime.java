@@ -54,6 +54,20 @@ public interface NodeRuntime extends AutoCloseable {
      */
     Scheduled schedule(Duration delay, Runnable task);
 
+    /**
+     * Counts work that a thread outside this runtime has done for its ledger, such as a shared I/O thread, towards the ledger's
+     * share of its host. For any thread; never blocks.
+     */
+    default void charge(long nanos) {}
+
+    /**
+     * For how many nanoseconds a shared I/O thread should stop reading for this ledger, because it has used more than its share
+     * while other ledgers wait; at most 100 ms. Always 0 for the only ledger of a host. For any thread; never blocks.
+     */
+    default long overdraftNanos() {
+        return 0;
+    }
+
     /** A task that was scheduled. */
     interface Scheduled {
         /** Keeps the task from running if it has not begun; idempotent. */
