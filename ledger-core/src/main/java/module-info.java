@@ -21,6 +21,7 @@ module org.tallystick.core {
     exports org.tallystick.contract.approvals;
     exports org.tallystick.contract.attachments;
     exports org.tallystick.contract.batch;
+    exports org.tallystick.contract.fees;
     exports org.tallystick.contract.governance;
     exports org.tallystick.contract.group;
     exports org.tallystick.contract.members;

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EconomyCodec;
 import org.tallystick.internal.codec.GovernanceCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Governance;
@@ -22,6 +24,8 @@ public final class GenesisCodec {
     private static final int VERSION = 1;
     /** With governors at the end. */
     private static final int GOVERNED = 2;
+    /** With a flag for governors, and an economy at the end. */
+    private static final int WITH_ECONOMY = 3;
 
     private static final int MAX_TEXT = 64;
     private static final Bytes HASH_TAG = Bytes.utf8("tallystick/chain");
@@ -46,7 +50,8 @@ public final class GenesisCodec {
     }
 
     private static void write(Genesis genesis, CanonicalWriter out) {
-        out.u16(genesis.governance().isPresent() ? GOVERNED : VERSION)
+        int withoutEconomy = genesis.governance().isPresent() ? GOVERNED : VERSION;
+        out.u16(genesis.economy().isPresent() ? WITH_ECONOMY : withoutEconomy)
                 .text(genesis.network())
                 .u64(genesis.timestamp())
                 .text(genesis.engine());
@@ -65,22 +70,24 @@ public final class GenesisCodec {
             out.hash(account.id().hash());
             AccountCodec.write(account.record(), out);
         }
+        if (genesis.economy().isPresent()) {
+            out.u8(genesis.governance().isPresent() ? 1 : 0);
+        }
         genesis.governance().ifPresent(governance -> GovernanceCodec.write(governance, out));
+        genesis.economy().ifPresent(economy -> EconomyCodec.write(economy, out));
     }
 
     private static Genesis read(CanonicalReader in) throws MalformedException {
         int version = in.u16("genesis version");
-        if (version != VERSION && version != GOVERNED) {
-            throw new MalformedException("genesis version " + version + " is not known; this is version " + GOVERNED);
+        if (version < VERSION || version > WITH_ECONOMY) {
+            throw new MalformedException(
+                    "genesis version " + version + " is not known; this is version " + WITH_ECONOMY);
         }
         String network = in.text("network", MAX_TEXT);
         long timestamp = in.u64("timestamp");
         String engine = in.text("engine", MAX_TEXT);
         ValidatorSet validators = ConfigCodec.readValidators(in);
-        int open = in.u8("open network");
-        if (open > 1) {
-            throw new MalformedException("open network is 0 or 1, not " + open);
-        }
+        boolean open = flag(in, "open network");
         List<NodeId> nodes =
                 in.list(in.u32("number of nodes", Genesis.MAX_NODES), reader -> new NodeId(reader.publicKey("node")));
         Parameters parameters = ConfigCodec.readParameters(in);
@@ -89,21 +96,37 @@ public final class GenesisCodec {
         List<GenesisAccount> accounts = in.list(
                 in.u32("number of accounts", Genesis.MAX_ACCOUNTS),
                 reader -> new GenesisAccount(new AccountId(reader.hash("account")), AccountCodec.read(reader)));
-        Optional<Governance> governance =
-                version == GOVERNED ? Optional.of(GovernanceCodec.read(in)) : Optional.empty();
+        boolean governed = version == WITH_ECONOMY ? flag(in, "whether there are governors") : version == GOVERNED;
+        Optional<Governance> governance = governed ? Optional.of(GovernanceCodec.read(in)) : Optional.empty();
+        Optional<Economy> economy = version == WITH_ECONOMY ? Optional.of(EconomyCodec.read(in)) : Optional.empty();
         return new Genesis(
-                network, timestamp, engine, validators, open == 1, nodes, parameters, contracts, accounts, governance);
+                network,
+                timestamp,
+                engine,
+                validators,
+                open,
+                nodes,
+                parameters,
+                contracts,
+                accounts,
+                governance,
+                economy);
     }
 
     private static ContractRef readContract(CanonicalReader in) throws MalformedException {
         ContractId id = new ContractId(in.text("contract", MAX_TEXT));
         int version = in.u32("version of a contract", Integer.MAX_VALUE);
         Bytes schema = in.bytes32("schema of a contract", ContractRef.MAX_SCHEMA);
-        int hasCode = in.u8("whether a contract has code");
-        if (hasCode > 1) {
-            throw new MalformedException("whether a contract has code is 0 or 1, not " + hasCode);
-        }
-        Optional<Hash> code = hasCode == 1 ? Optional.of(in.hash("code of a contract")) : Optional.empty();
+        boolean hasCode = flag(in, "whether a contract has code");
+        Optional<Hash> code = hasCode ? Optional.of(in.hash("code of a contract")) : Optional.empty();
         return new ContractRef(id, version, schema, code, Optional.empty());
+    }
+
+    private static boolean flag(CanonicalReader in, String what) throws MalformedException {
+        int value = in.u8(what);
+        if (value > 1) {
+            throw new MalformedException(what + " is 0 or 1, not " + value);
+        }
+        return value == 1;
     }
 }

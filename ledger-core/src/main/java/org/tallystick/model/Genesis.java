@@ -24,6 +24,7 @@ import org.tallystick.internal.text.TextBounds;
  * @param contracts the first contracts, with the code of those that are not built in; in ascending order, none twice
  * @param accounts accounts that exist from the start with keys of their own, in ascending order of their id
  * @param governance the first governors; empty when validators and parameters never change
+ * @param economy the token in which transactions pay fees; empty when they are free
  */
 public record Genesis(
         String network,
@@ -35,7 +36,8 @@ public record Genesis(
         Parameters parameters,
         List<ContractRef> contracts,
         List<GenesisAccount> accounts,
-        Optional<Governance> governance) {
+        Optional<Governance> governance,
+        Optional<Economy> economy) {
     /** The contract that a ledger with a governance lists, and no other does. */
     public static final ContractId GOVERNANCE_CONTRACT = new ContractId("governance");
 
@@ -50,6 +52,11 @@ public record Genesis(
 
     /** The contract for approval by two. */
     public static final ContractId APPROVALS_CONTRACT = new ContractId("approvals");
+
+    /** The contract that a ledger with an economy lists, and no other does. */
+    public static final ContractId FEES_CONTRACT = new ContractId("fees");
+
+    private static final ContractId TOKEN_CONTRACT = new ContractId("token");
 
     /** The most nodes of a ledger with the contract {@code members}, the validators' included. */
     public static final int MAX_MEMBER_NODES = 1_000;
@@ -121,12 +128,53 @@ public record Genesis(
             }
             requireAtMost(MAX_MEMBER_NODES - validators.size(), nodes, "further nodes in a closed or hybrid network");
         }
+        requireContractsOf(economy, contracts);
         if (governance.isPresent()) {
             Governance.requireRoom(parameters);
             if (validators.size() > Governance.MAX_VALIDATORS) {
                 throw new IllegalArgumentException("a ledger with governors has at most " + Governance.MAX_VALIDATORS
                         + " validators, not " + validators.size());
             }
+        }
+    }
+
+    /** A genesis without an economy. */
+    public Genesis(
+            String network,
+            long timestamp,
+            String engine,
+            ValidatorSet validators,
+            boolean openNetwork,
+            List<NodeId> nodes,
+            Parameters parameters,
+            List<ContractRef> contracts,
+            List<GenesisAccount> accounts,
+            Optional<Governance> governance) {
+        this(
+                network,
+                timestamp,
+                engine,
+                validators,
+                openNetwork,
+                nodes,
+                parameters,
+                contracts,
+                accounts,
+                governance,
+                Optional.empty());
+    }
+
+    private static void requireContractsOf(Optional<Economy> economy, List<ContractRef> contracts) {
+        List<ContractId> listed = contracts.stream().map(ContractRef::id).toList();
+        if (economy.isPresent() != listed.contains(FEES_CONTRACT)) {
+            throw new IllegalArgumentException("a genesis must have both an economy and the contract fees, or neither");
+        }
+        if (economy.isPresent() && !listed.contains(TOKEN_CONTRACT)) {
+            throw new IllegalArgumentException("a genesis with an economy must list the contract token");
+        }
+        if (economy.isPresent() && listed.contains(MEMBERS_CONTRACT)) {
+            throw new IllegalArgumentException(
+                    "a closed or hybrid network has quotas instead of fees; leave out the economy, or the contract members");
         }
     }
 
@@ -155,7 +203,17 @@ public record Genesis(
         List<ContractRef> hashes =
                 contracts.stream().map(ContractRef::withoutClasses).toList();
         return new Genesis(
-                network, timestamp, engine, validators, openNetwork, nodes, parameters, hashes, accounts, governance);
+                network,
+                timestamp,
+                engine,
+                validators,
+                openNetwork,
+                nodes,
+                parameters,
+                hashes,
+                accounts,
+                governance,
+                economy);
     }
 
     /** Whether the ledger has a contract from the start. */
@@ -180,6 +238,7 @@ public record Genesis(
         private boolean openNetwork;
         private Parameters parameters = Parameters.DEFAULT;
         private Governance governance;
+        private Economy economy;
         private ZoneId timeZone;
 
         private Builder(String network, String engine, Instant timestamp) {
@@ -261,6 +320,12 @@ public record Genesis(
             return contract(GOVERNANCE_CONTRACT, 1).contract(REGISTRY_CONTRACT, 1);
         }
 
+        /** Lets transactions pay fees; lists the contracts {@code fees} and {@code token} too. Not with members. */
+        public Builder economy(Economy value) {
+            economy = Objects.requireNonNull(value, "value");
+            return contract(FEES_CONTRACT, 1).contract(TOKEN_CONTRACT, 1);
+        }
+
         /**
          * Makes the genesis.
          *
@@ -284,7 +349,8 @@ public record Genesis(
                     accounts.stream()
                             .sorted(Comparator.comparing(GenesisAccount::id))
                             .toList(),
-                    Optional.ofNullable(governance));
+                    Optional.ofNullable(governance),
+                    Optional.ofNullable(economy));
         }
     }
 }

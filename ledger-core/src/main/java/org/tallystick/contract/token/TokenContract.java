@@ -125,6 +125,11 @@ public final class TokenContract extends RecordContract {
         return balances;
     }
 
+    /** The assets by their ids; for proofs. */
+    public StateMap<Hash, Asset> assets() {
+        return assets;
+    }
+
     /**
      * The id of an issuer's asset: SHA-256 of the ASCII text {@code tallystick/asset}, the issuer's account and the
      * symbol with its length before it.

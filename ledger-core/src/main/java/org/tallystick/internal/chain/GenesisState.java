@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -14,6 +15,7 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.ReceiptCodec;
@@ -21,14 +23,19 @@ import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.FeeRules;
+import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
@@ -69,7 +76,15 @@ public final class GenesisState {
         if (genesis.lists(MembersContract.ID)) {
             put(changes, MembersContract.ID, MembersState.of(genesis));
         }
+        genesis.economy().ifPresent(economy -> putEconomy(changes, genesis, economy));
         return changes;
+    }
+
+    private static void putEconomy(Map<HashedKey, Optional<Bytes>> changes, Genesis genesis, Economy economy) {
+        Map<AccountId, Amount> balances = new HashMap<>();
+        economy.balances().forEach(first -> balances.put(first.account(), first.amount()));
+        put(changes, TokenContract.ID, TokenBalances.first(FeesContract.asset(economy), economy.symbol(), balances));
+        put(changes, FeesContract.ID, FeeRules.first(economy, genesis.timestamp()));
     }
 
     static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {

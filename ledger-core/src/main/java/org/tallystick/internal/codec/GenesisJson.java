@@ -16,6 +16,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Governance;
@@ -39,6 +40,8 @@ public final class GenesisJson {
     private static final int FORMAT = 1;
     /** With governors. */
     private static final int GOVERNED = 2;
+    /** With an economy, and with or without governors. */
+    private static final int WITH_ECONOMY = 3;
 
     private static final Set<String> GENESIS = names(
             "format",
@@ -100,10 +103,20 @@ public final class GenesisJson {
         return GenesisPrinter.print(genesis);
     }
 
+    /** The lowest format that can hold a genesis. */
+    static int formatOf(Genesis genesis) {
+        if (genesis.economy().isPresent()) {
+            return WITH_ECONOMY;
+        }
+        return genesis.governance().isPresent() ? GOVERNED : FORMAT;
+    }
+
     private static Genesis genesis(JsonNode root) throws MalformedException {
         JsonNode format = root.members().get("format");
-        boolean governed = format != null && format.number(FORMAT, GOVERNED) == GOVERNED;
-        Map<String, JsonNode> in = root.object(governed ? GOVERNED_GENESIS : GENESIS);
+        long version = format == null ? FORMAT : format.number(FORMAT, WITH_ECONOMY);
+        boolean governed = version == WITH_ECONOMY ? root.members().containsKey("governance") : version == GOVERNED;
+        Set<String> names = governed ? GOVERNED_GENESIS : GENESIS;
+        Map<String, JsonNode> in = root.object(version == WITH_ECONOMY ? with(names, "economy") : names);
         ValidatorSet validators = validators(in.get("validators"));
         List<NodeId> nodes = ascending(in.get("nodes"), Genesis.MAX_NODES, node -> new NodeId(key(node)));
         Parameters parameters = parameters(in.get("parameters"));
@@ -114,8 +127,20 @@ public final class GenesisJson {
         String engine = in.get("engine").text();
         boolean open = in.get("open_network").truth();
         Optional<Governance> governance = governed ? Optional.of(governance(in.get("governance"))) : Optional.empty();
+        Optional<Economy> economy =
+                version == WITH_ECONOMY ? Optional.of(EconomyJson.read(in.get("economy"))) : Optional.empty();
         return root.make(() -> new Genesis(
-                network, timestamp, engine, validators, open, nodes, parameters, contracts, accounts, governance));
+                network,
+                timestamp,
+                engine,
+                validators,
+                open,
+                nodes,
+                parameters,
+                contracts,
+                accounts,
+                governance,
+                economy));
     }
 
     private static Governance governance(JsonNode object) throws MalformedException {
@@ -249,7 +274,7 @@ public final class GenesisJson {
         }
     }
 
-    private static AccountId account(JsonNode node) throws MalformedException {
+    static AccountId account(JsonNode node) throws MalformedException {
         String text = node.text();
         try {
             return AccountId.fromHex(text);
@@ -288,7 +313,7 @@ public final class GenesisJson {
         return more;
     }
 
-    private static Set<String> names(String... names) {
+    static Set<String> names(String... names) {
         return new LinkedHashSet<>(List.of(names));
     }
 }

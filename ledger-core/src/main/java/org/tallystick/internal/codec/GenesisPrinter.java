@@ -17,7 +17,7 @@ final class GenesisPrinter {
 
     static String print(Genesis genesis) {
         Map<String, Object> all = object(
-                "format", genesis.governance().isPresent() ? 2 : 1,
+                "format", GenesisJson.formatOf(genesis),
                 "network", genesis.network(),
                 "timestamp_ms", genesis.timestamp(),
                 "engine", genesis.engine());
@@ -43,6 +43,7 @@ final class GenesisPrinter {
                                 "delegates", account.record().delegates()))
                         .toList());
         genesis.governance().ifPresent(governance -> all.put("governance", governance(governance)));
+        genesis.economy().ifPresent(economy -> all.put("economy", EconomyJson.print(economy)));
         String text = JsonText.print(all);
         int size = Bytes.utf8(text).size();
         if (size > GenesisJson.MAX_BYTES) {

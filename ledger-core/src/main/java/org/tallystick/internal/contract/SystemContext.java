@@ -6,6 +6,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerConfig;
@@ -31,6 +32,16 @@ public interface SystemContext extends CallContext {
      * @throws ContractRevert when one reverts; none has an effect then
      */
     void callAll(List<EncodedCall> calls, List<AccountId> approvers) throws ContractRevert;
+
+    /** An account's balance of the ledger's own token; only with an economy. Metered. */
+    Amount tokenBalance(AccountId account);
+
+    /**
+     * Moves the ledger's own token; only with an economy. Metered, and announces nothing.
+     *
+     * @throws Amount.OutOfRangeException when the giver has too little
+     */
+    void moveTokens(AccountId from, AccountId to, Amount amount);
 
     /** Whether the transaction makes this call itself, and not through another contract. */
     boolean isOutermost();

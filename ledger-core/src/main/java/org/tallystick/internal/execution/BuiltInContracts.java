@@ -11,6 +11,7 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
@@ -25,13 +26,15 @@ public final class BuiltInContracts {
     static final AccountsContract ACCOUNTS = new AccountsContract();
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
     static final BatchContract BATCH = new BatchContract();
+    static final FeesContract FEES = new FeesContract();
     static final MembersContract MEMBERS = new MembersContract();
+    static final TokenContract TOKEN = new TokenContract();
 
     /** Apart from the next, since it calls contracts that need the brake. */
     private static final ApprovalsContract APPROVALS = new ApprovalsContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
+            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, FEES, MEMBERS, new RegistryContract(), TOKEN);
 
     private static final Map<ContractId, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // of those that a ledger has listed

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
@@ -22,7 +21,6 @@ import org.tallystick.contract.Membership;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
-import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -35,7 +33,7 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.internal.contract.DueQuery;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -51,7 +49,6 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
-import org.tallystick.schema.SchemaDecoder;
 
 /** The context of one call: metered access to the contract's own part of the state. For one thread and one call. */
 final class ContractCallContext implements SystemContext {
@@ -162,6 +159,21 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public Amount tokenBalance(AccountId account) {
+        meter.read(2 * Hash.SIZE);
+        return TokenBalances.of(this::read).get(this::read, account);
+    }
+
+    @Override
+    public void moveTokens(AccountId from, AccountId to, Amount amount) {
+        if (!ReleaseRules.isBuiltIn(contract.name())) {
+            throw new IllegalStateException("only built-in contracts move the ledger's token");
+        }
+        meter.write(4 * Hash.SIZE);
+        state.merge(TokenBalances.of(this::read).move(this::read, from, to, amount));
+    }
+
+    @Override
     public boolean isOutermost() {
         return caller.isEmpty();
     }
@@ -210,21 +222,7 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
-        Optional<Contract<?>> asked = contracts.find(of);
-        Optional<DueQuery> query = asked.flatMap(Contract::asRecords)
-                .flatMap(
-                        records -> DueQuery.of(new SchemaDecoder(records.codec().schema())));
-        if (query.isEmpty()) {
-            return List.of();
-        }
-        meter.call(0);
-        Bytes answer = asked.orElseThrow().query(query.get().request(timestamp()), reader(of));
-        meter.read(answer.size());
-        try {
-            return query.get().calls(answer);
-        } catch (MalformedException e) {
-            throw new IllegalStateException("the answer of " + of + " does not fit its schema", e);
-        }
+        return reader(of).dueCalls(timestamp());
     }
 
     /** Enters an attachment of this call in the register, which checks its custody. */
@@ -304,7 +302,7 @@ final class ContractCallContext implements SystemContext {
         return reader(contract).membership(account);
     }
 
-    private StateReader reader(ContractId of) {
+    private ContractStateReader reader(ContractId of) {
         return new ContractStateReader(contracts, of, this::read, meter, 0);
     }
 

@@ -3,8 +3,11 @@ package org.tallystick.internal.execution;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.Query;
@@ -15,6 +18,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.text.PosixTimeZone;
@@ -23,6 +27,7 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.SchemaDecoder;
 
 /**
  * What a contract reads of its own state, and asks other contracts. For one thread.
@@ -112,5 +117,24 @@ public record ContractStateReader(
     public Duration stoppedFor(Instant now) {
         return BuiltInContracts.ACCESS.stoppedFor(
                 new ContractStateReader(contracts, AccessContract.ID, state, meter, depth), contract, now);
+    }
+
+    /** The encoded calls that the contract's {@link DueQuery} lists at a time; none without such a query. */
+    List<Bytes> dueCalls(Instant time) throws ContractRevert {
+        Optional<Contract<?>> asked = contracts.find(contract);
+        Optional<DueQuery> query = asked.flatMap(Contract::asRecords)
+                .flatMap(
+                        records -> DueQuery.of(new SchemaDecoder(records.codec().schema())));
+        if (query.isEmpty()) {
+            return List.of();
+        }
+        meter.call(0);
+        Bytes answer = asked.orElseThrow().query(query.get().request(time), this);
+        meter.read(answer.size());
+        try {
+            return query.get().calls(answer);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the answer of " + contract + " does not fit its schema", e);
+        }
     }
 }

@@ -60,7 +60,9 @@ import org.tallystick.testkit.MockSigner;
 
 /** What is left to an account after its removal from a closed network, and to one that was never admitted. */
 class RemovalTest {
-    private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract());
+    private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract()).stream()
+            .filter(contract -> !contract.id().equals(Genesis.FEES_CONTRACT))
+            .toList();
 
     private final Genesis genesis = founding().closedNetwork().build();
     private final ContractBench bench = new ContractBench(genesis, CONTRACTS.toArray(RecordContract[]::new));

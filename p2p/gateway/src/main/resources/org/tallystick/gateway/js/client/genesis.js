@@ -30,6 +30,12 @@ import { instantText } from './values.js';
  * @property {{name: string, version: number, schema: string, code: string | null}[]} contracts `code` is the hash of
  *   the classes; a built-in contract has none, and an empty schema
  * @property {Config} config
+ * @property {Economy} [economy] present if transactions pay fees
+ */
+
+/**
+ * The token in which fees are paid.
+ * @typedef {{symbol: string, minPrice: string}} Economy `minPrice` is the first least price of one unit
  */
 
 /**
@@ -46,6 +52,7 @@ import { instantText } from './values.js';
 /** Of validator sets, parameters, governors and checkpoints alike. */
 const VERSION = 1;
 const GOVERNED_GENESIS_VERSION = 2;
+const ECONOMY_GENESIS_VERSION = 3;
 const ZONED_PARAMETERS_VERSION = 2;
 const MAX_NAME_BYTES = 64;
 
@@ -170,6 +177,22 @@ function skipAccount(input) {
 }
 
 /**
+ * @param {ByteReader} input
+ * @returns {Economy}
+ */
+function readEconomy(input) {
+  const symbol = input.text();
+  input.skip('the first balances', input.uint(U32) * (HASH_SIZE + U64));
+  const minPrice = String(input.bigUint(U64));
+  input.skip('max_price', U64);
+  input.skip('units_per_byte', U32);
+  input.skip('target_units_per_second', U64);
+  input.skip('doubling_ms', U64);
+  input.skip('the terms of staking', input.uint(U32));
+  return { symbol, minPrice };
+}
+
+/**
  * Reads a genesis. Its `chainId` is the hash of the bytes: compare it with one that you trust.
  * @param {Uint8Array} bytes
  * @returns {Promise<Genesis>}
@@ -178,7 +201,7 @@ function skipAccount(input) {
 export async function readGenesis(bytes) {
   const chainId = await sha256(tag('chain'), bytes);
   return ByteReader.whole(bytes, (input) => {
-    const version = input.uint(U16, GOVERNED_GENESIS_VERSION);
+    const version = input.uint(U16, ECONOMY_GENESIS_VERSION);
     const network = input.text();
     const time = instantText(input.bigUint(U64));
     const engine = input.text();
@@ -193,8 +216,10 @@ export async function readGenesis(bytes) {
       code: input.flag() ? input.hash() : null,
     }));
     input.list(U32, () => skipAccount(input));
-    const governance = version === GOVERNED_GENESIS_VERSION ? readGovernance(input) : null;
-    return { chainId, network, time, engine, contracts, config: configOf(validatorSet, parameters, governance) };
+    const hasEconomy = version === ECONOMY_GENESIS_VERSION;
+    const isGoverned = hasEconomy ? input.flag() : version === GOVERNED_GENESIS_VERSION;
+    const config = configOf(validatorSet, parameters, isGoverned ? readGovernance(input) : null);
+    return { chainId, network, time, engine, contracts, config, ...(hasEconomy && { economy: readEconomy(input) }) };
   });
 }
 

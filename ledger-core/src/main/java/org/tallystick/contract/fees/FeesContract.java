@@ -1,0 +1,136 @@
+package org.tallystick.contract.fees;
+
+import java.time.Instant;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Economy.FeeTerms;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+
+/**
+ * The built-in contract of a ledger with an {@link Economy}. It keeps the terms of fees and the load that sets the base
+ * price. The ledger itself charges the fees, and adds them to the token balance of {@link #ACCOUNT} at the end of each block.
+ */
+public final class FeesContract extends RecordContract {
+    /** The name under which a genesis lists it. */
+    public static final ContractId ID = Genesis.FEES_CONTRACT;
+
+    /** The version of this behaviour. */
+    public static final int VERSION = 1;
+
+    /** The issuer of the ledger's token, which also collects the fees. It has no keys. */
+    public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
+
+    /** Replaces the terms, from the next block on; for a proposal of the governors. */
+    @Label(in = "en", value = "Change the terms of fees.")
+    @Label(in = "nl", value = "Wijzig de voorwaarden van de vergoedingen.")
+    public record SetFeeTerms(FeeTerms terms) implements Call<Void> {}
+
+    /** The token, the terms and the load after the last block that was used. */
+    public record CurrentTariff() implements Query<Tariff> {}
+
+    /** The base price of one unit in a block with a timestamp, if no other block comes first. */
+    public record BasePrice(Instant at) implements Query<Long> {}
+
+    /** The governors have changed the terms. */
+    @Label(in = "en", value = "The terms of fees were changed.")
+    @Label(in = "nl", value = "De voorwaarden van de vergoedingen zijn gewijzigd.")
+    public record FeeTermsSet(FeeTerms terms) implements Event {}
+
+    /** Only a proposal of the governors changes the terms. */
+    @Label(in = "en", value = "The governors must decide on the terms of fees together.")
+    @Label(in = "nl", value = "De bestuurders moeten samen over de vergoedingen beslissen.")
+    public record GovernorsOnly() implements Reason {}
+
+    /**
+     * All that the base price follows from.
+     *
+     * @param asset the token in which fees are paid
+     * @param since the block time at which the backlog was measured
+     * @param backlogMicros how long the target rate needed then to work off the load
+     */
+    public record Tariff(Hash asset, FeeTerms terms, Instant since, long backlogMicros) {
+        /** The base price of one unit at a block time. */
+        public long priceAt(Instant time) {
+            return PriceCurve.price(terms, backlogAt(time));
+        }
+
+        /** The tariff after a block that has used some units. */
+        public Tariff after(Instant time, long units) {
+            return new Tariff(asset, terms, time, PriceCurve.add(terms, backlogAt(time), units));
+        }
+
+        private long backlogAt(Instant time) {
+            return PriceCurve.drain(backlogMicros, time.toEpochMilli() - since.toEpochMilli());
+        }
+    }
+
+    /**
+     * What a party has used of its allowance for free calls. Governors, validators and each organisation's holders of the
+     * stop button have one, so that no price keeps them from their duties. The last call may overdraw it.
+     *
+     * @param units resource units, and one for each byte
+     * @param since the block time of the last use
+     */
+    public record AllowanceUse(long units, Instant since) {
+        /** The allowance, and what is refilled in a day. */
+        public static final long UNITS_PER_DAY = 17_280_000;
+
+        private static final long MS_PER_UNIT = 86_400_000 / UNITS_PER_DAY;
+
+        /** What is still used at a later block time. */
+        public long unitsAt(Instant time) {
+            return Math.max(0, units - Math.max(0, time.toEpochMilli() - since.toEpochMilli()) / MS_PER_UNIT);
+        }
+    }
+
+    private final StateValue<Tariff> tariff = value("tariff", Tariff.class);
+    private final StateMap<Hash, AllowanceUse> allowances = lookup("allowances", Hash.class, AllowanceUse.class);
+
+    /** Without state of its own. */
+    public FeesContract() {
+        super(ID.name(), VERSION);
+        labels("en", FeesLabels.ENGLISH);
+        labels("nl", FeesLabels.DUTCH);
+        act(SetFeeTerms.class, this::setTerms);
+        query(CurrentTariff.class, (query, state) -> tariff.get(state).orElseThrow());
+        query(BasePrice.class, (query, state) -> tariff.get(state).orElseThrow().priceAt(query.at()));
+    }
+
+    /** The id of an economy's token in the contract {@code token}. */
+    public static Hash asset(Economy economy) {
+        return TokenContract.assetId(ACCOUNT, economy.symbol());
+    }
+
+    /** The tariff; for proofs. */
+    public StateValue<Tariff> tariff() {
+        return tariff;
+    }
+
+    /** The use of allowances, by account or by the hash of an organisation's name; for proofs. */
+    public StateMap<Hash, AllowanceUse> allowances() {
+        return allowances;
+    }
+
+    /** The backlog starts afresh: under a shorter doubling time the old one would make the price jump. */
+    private void setTerms(SetFeeTerms call, CallContext context) throws ContractRevert {
+        require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
+        Hash asset = tariff.get(context).orElseThrow().asset();
+        tariff.set(context, new Tariff(asset, call.terms(), context.timestamp(), 0));
+        context.emit(new FeeTermsSet(call.terms()));
+    }
+}

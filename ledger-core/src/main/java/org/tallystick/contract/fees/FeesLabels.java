@@ -1,0 +1,35 @@
+package org.tallystick.contract.fees;
+
+/** What people read of the contract {@code fees}, besides the labels on its records. */
+final class FeesLabels {
+    static final String ENGLISH = """
+            backlogMicros = backlog in microseconds
+            basePrice = base price of one unit
+            currentTariff = current tariff
+            doublingMs = doubling time in milliseconds
+            maxPrice = highest price
+            minPrice = least price
+            """;
+
+    static final String DUTCH = """
+            allowances = vrije ruimte
+            asset = tegoed
+            at = op
+            backlogMicros = achterstand in microseconden
+            basePrice = basisprijs van één eenheid
+            currentTariff = huidig tarief
+            doublingMs = verdubbelingstijd in milliseconden
+            feeTermsSet = voorwaarden gewijzigd
+            maxPrice = hoogste prijs
+            minPrice = laagste prijs
+            setFeeTerms = voorwaarden wijzigen
+            since = sinds
+            targetUnitsPerSecond = streefaantal eenheden per seconde
+            tariff = tarief
+            terms = voorwaarden
+            units = eenheden
+            unitsPerByte = eenheden per byte
+            """;
+
+    private FeesLabels() {}
+}

@@ -1,0 +1,65 @@
+package org.tallystick.internal.codec;
+
+import static org.tallystick.internal.codec.GenesisJson.names;
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Economy.FeeTerms;
+import org.tallystick.model.Economy.FirstBalance;
+
+/** The member {@code economy} of a genesis text. */
+final class EconomyJson {
+    private static final Set<String> ECONOMY = names("symbol", "balances", "fees");
+    private static final Set<String> BALANCE = names("account", "amount");
+    private static final Set<String> FEES =
+            names("min_price", "max_price", "units_per_byte", "target_units_per_second", "doubling_ms");
+
+    private EconomyJson() {}
+
+    static Economy read(JsonNode object) throws MalformedException {
+        Map<String, JsonNode> in = object.object(ECONOMY);
+        List<FirstBalance> balances = new ArrayList<>();
+        for (JsonNode item : in.get("balances").list(Economy.MAX_BALANCES)) {
+            Map<String, JsonNode> fields = item.object(BALANCE);
+            balances.add(new FirstBalance(
+                    GenesisJson.account(fields.get("account")), Amount.of(positive(fields.get("amount")))));
+        }
+        FeeTerms fees = fees(in.get("fees"));
+        return object.make(() -> new Economy(in.get("symbol").text(), balances, fees));
+    }
+
+    private static FeeTerms fees(JsonNode object) throws MalformedException {
+        Map<String, JsonNode> in = object.object(FEES);
+        return object.make(() -> new FeeTerms(
+                positive(in.get("min_price")),
+                positive(in.get("max_price")),
+                in.get("units_per_byte").natural(),
+                positive(in.get("target_units_per_second")),
+                positive(in.get("doubling_ms"))));
+    }
+
+    private static long positive(JsonNode number) throws MalformedException {
+        return number.number(1, Long.MAX_VALUE);
+    }
+
+    static Map<String, Object> print(Economy economy) {
+        FeeTerms fees = economy.fees();
+        List<Map<String, Object>> balances = economy.balances().stream()
+                .map(balance -> object(
+                        "account", balance.account(), "amount", balance.amount().units()))
+                .toList();
+        Map<String, Object> terms = object(
+                "min_price", fees.minPrice(),
+                "max_price", fees.maxPrice(),
+                "units_per_byte", fees.unitsPerByte(),
+                "target_units_per_second", fees.targetUnitsPerSecond(),
+                "doubling_ms", fees.doublingMs());
+        return object("symbol", economy.symbol(), "balances", balances, "fees", terms);
+    }
+}

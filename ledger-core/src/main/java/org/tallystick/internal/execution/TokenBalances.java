@@ -1,0 +1,86 @@
+package org.tallystick.internal.execution;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.contract.token.TokenContract.Holding;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The balances of a ledger's own token, which the ledger reads and moves without a call of the contract {@code token}. They
+ * add up to the supply, so no sum overflows.
+ */
+public record TokenBalances(Hash asset) {
+    /** For a state of a ledger that has an economy. */
+    public static TokenBalances of(StateReads state) {
+        return new TokenBalances(FeeRules.tariff(state).asset());
+    }
+
+    /** The state of the contract {@code token} in which accounts hold the whole supply; each more than zero. */
+    public static Map<Bytes, Bytes> first(Hash asset, String symbol, Map<AccountId, Amount> balances) {
+        TokenContract token = BuiltInContracts.TOKEN;
+        Map<Bytes, Bytes> rows = new HashMap<>();
+        balances.forEach((account, amount) -> rows.put(
+                token.balances().stateKey(new Holding(asset, account)),
+                token.balances().encode(amount)));
+        Amount supply = balances.values().stream().reduce(Amount.ZERO, Amount::plus);
+        rows.put(
+                token.assets().stateKey(asset),
+                token.assets().encode(new TokenContract.Asset(FeesContract.ACCOUNT, symbol, supply)));
+        return rows;
+    }
+
+    /** The state key of an account's balance. */
+    public HashedKey keyOf(AccountId account) {
+        return HashedKey.of(
+                StateKey.of(TokenContract.ID, BuiltInContracts.TOKEN.balances().stateKey(new Holding(asset, account))));
+    }
+
+    public Amount get(StateReads state, AccountId account) {
+        return get(state, keyOf(account));
+    }
+
+    /** The balance under a key of {@link #keyOf}. */
+    public static Amount get(StateReads state, HashedKey key) {
+        Bytes stored = state.get(key);
+        try {
+            return stored == null
+                    ? Amount.ZERO
+                    : BuiltInContracts.TOKEN.balances().decode(stored);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the state holds a balance that cannot be read", e);
+        }
+    }
+
+    /** The changes of a transfer. Throws {@link Amount.OutOfRangeException} when the giver has too little. */
+    StateOverlay move(StateReads before, AccountId from, AccountId to, Amount amount) {
+        StateOverlay state = new StateOverlay(before);
+        debit(state, keyOf(from), amount);
+        credit(state, keyOf(to), amount);
+        return state;
+    }
+
+    static void debit(StateOverlay state, HashedKey key, Amount amount) {
+        set(state, key, get(state, key).minus(amount));
+    }
+
+    static void credit(StateOverlay state, HashedKey key, Amount amount) {
+        set(state, key, get(state, key).plus(amount));
+    }
+
+    private static void set(StateOverlay state, HashedKey key, Amount balance) {
+        if (balance.isZero()) {
+            state.delete(key);
+        } else {
+            state.put(key, BuiltInContracts.TOKEN.balances().encode(balance));
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package org.tallystick.model;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The token of a ledger on which transactions pay fees, and the first terms of those fees. The token is an asset of the
+ * contract {@code token} whose issuer has no keys, so its supply stays what the genesis says.
+ *
+ * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
+ * @param balances 1 to {@link #MAX_BALANCES} first balances, at most 2⁶³ − 1 together; kept in ascending order of account
+ * @param fees the first terms; governors can change them
+ */
+public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees) {
+    /** The most first balances. */
+    public static final int MAX_BALANCES = 10_000;
+
+    /** Enough for the largest call under the default parameters, at five times the least price. */
+    private static final long UNITS_OF_DEFAULT_LIMIT = 10_000_000;
+
+    /** What an account holds at the start: more than zero. */
+    public record FirstBalance(AccountId account, Amount amount) {
+        public FirstBalance {
+            Objects.requireNonNull(account, "account");
+            if (amount.isZero()) {
+                throw new IllegalArgumentException("a first balance is more than 0; leave out " + account);
+            }
+        }
+    }
+
+    /**
+     * How the base price follows the load. All that blocks use adds to a backlog, which block time works off at the target
+     * rate. The price is {@code minPrice} without a backlog, and doubles with each {@code doublingMs} of it.
+     *
+     * @param minPrice of one unit, in the token's smallest units; at least 1
+     * @param maxPrice the base price never exceeds it; from {@code minPrice} to {@link #MAX_PRICE}
+     * @param unitsPerByte the units that a byte of a signed transaction counts as; 1 to 1,000
+     * @param targetUnitsPerSecond the load under which the price stays as it is; 1 to 10¹²
+     * @param doublingMs the time in which the price doubles under twice the target, and halves without load; 1 ms to a day
+     */
+    public record FeeTerms(long minPrice, long maxPrice, int unitsPerByte, long targetUnitsPerSecond, long doublingMs) {
+        /** The highest price or tip for one unit. */
+        public static final long MAX_PRICE = 1_000_000_000_000L;
+
+        /** A transfer costs about 1,500 at the least price, which holds up to about 1,300 transfers a second. */
+        public static final FeeTerms DEFAULT = new FeeTerms(1, 1_000_000, 4, 2_000_000, 10_000);
+
+        public FeeTerms {
+            requireWithin("the least price", minPrice, 1, MAX_PRICE);
+            requireWithin("the highest price", maxPrice, minPrice, MAX_PRICE);
+            requireWithin("the units per byte", unitsPerByte, 1, 1_000);
+            requireWithin("the target in units per second", targetUnitsPerSecond, 1, 1_000_000_000_000L);
+            requireWithin("the doubling time in ms", doublingMs, 1, 86_400_000);
+        }
+
+        private static void requireWithin(String what, long value, long min, long max) {
+            if (value < min || value > max) {
+                throw new IllegalArgumentException(what + " must be from " + min + " to " + max + ", not " + value);
+            }
+        }
+    }
+
+    /** Checks the bounds, and sorts the balances. */
+    public Economy {
+        Objects.requireNonNull(fees, "fees");
+        if (!symbol.matches("[A-Z][A-Z0-9.-]{0,31}")) {
+            throw new IllegalArgumentException("a symbol is an upper-case letter followed by at most 31 of A-Z, 0-9,"
+                    + " '.', '-'; this is not: " + SafeText.quote(symbol));
+        }
+        if (balances.isEmpty() || balances.size() > MAX_BALANCES) {
+            throw new IllegalArgumentException(
+                    "an economy has 1 to " + MAX_BALANCES + " first balances, not " + balances.size());
+        }
+        balances = balances.stream()
+                .sorted(Comparator.comparing(FirstBalance::account))
+                .toList();
+        long room = Long.MAX_VALUE;
+        for (int i = 0; i < balances.size(); i++) {
+            FirstBalance balance = balances.get(i);
+            if (i > 0 && balances.get(i - 1).account().equals(balance.account())) {
+                throw new IllegalArgumentException("account " + balance.account() + " has two first balances");
+            }
+            room -= balance.amount().units();
+            if (room < 0) {
+                throw new IllegalArgumentException("the first balances add up to more than " + Long.MAX_VALUE);
+            }
+        }
+    }
+
+    /** An economy with the {@linkplain FeeTerms#DEFAULT default terms}. */
+    public static Economy of(String symbol, Map<AccountId, Amount> balances) {
+        List<FirstBalance> all = new ArrayList<>();
+        balances.forEach((account, amount) -> all.add(new FirstBalance(account, amount)));
+        return new Economy(symbol, all, FeeTerms.DEFAULT);
+    }
+
+    /** The same with other terms. */
+    public Economy withFees(FeeTerms terms) {
+        return new Economy(symbol, balances, terms);
+    }
+
+    /**
+     * The most that a client offers for one transaction unless its user sets a limit: ten million units at the first least
+     * price. It follows from the genesis alone, so no node can raise it.
+     */
+    public Amount defaultFeeLimit() {
+        return Amount.of(Math.min(fees.minPrice(), Long.MAX_VALUE / UNITS_OF_DEFAULT_LIMIT) * UNITS_OF_DEFAULT_LIMIT);
+    }
+}
