@@ -15,9 +15,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -41,15 +38,12 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.runtime.NodeResumingException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
-import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Writes every table and event of the contracts into PostgreSQL or H2. Pass it to {@link LedgerBuilder#service}.
@@ -61,29 +55,20 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 public final class SqlProjection implements Projection {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
-    private static final long PAUSE_MS = 200;
-    private static final int PAUSES_WHEN_IDLE = 5;
-    private static final int NETWORK_TIMEOUT_MS = 120_000;
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
     private static final int MAX_AHEAD_POLLS = 100;
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final DataSource source;
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
-    private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final WriterTurns turns; // shared by the tenants that are made from one projection
     private volatile Ledger ledger;
-    private volatile NodeRuntime runtime;
-    private volatile Connection writing; // the writer's, so that close can abort it
-    private volatile boolean cancelled; // the time to finish is over
-    private volatile boolean tablesMissing; // a list has noticed it, and the writer has not yet looked
-    private volatile Status status = Status.UNKNOWN;
-    private volatile long caughtUpAt; // nanoseconds; the database has all blocks that were final then
+    private volatile Follower follower;
 
-    private SqlProjection(DataSource source, String prefix, List<DerivedRows.Reference> derived) {
+    private SqlProjection(DataSource source, String prefix, List<DerivedRows.Reference> derived, WriterTurns turns) {
+        this.turns = turns;
         this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
         this.prefix = prefix;
@@ -91,7 +76,7 @@ public final class SqlProjection implements Projection {
 
     /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, "ledger_", List.of());
+        return new SqlProjection(source, "ledger_", List.of(), new WriterTurns());
     }
 
     /**
@@ -127,7 +112,40 @@ public final class SqlProjection implements Projection {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
             throw new IllegalArgumentException("a prefix is a-z, then at most 15 of a-z, 0-9 and _, not " + value);
         }
-        return new SqlProjection(source, value, derived);
+        return new SqlProjection(source, value, derived, turns);
+    }
+
+    /**
+     * Returns the projection for one ledger of a host. Its tables stand in a schema of their own, which it creates if that is
+     * missing. The schema's name is the prefix followed by the tenant's name, with _ for -.
+     *
+     * <p>The tenants that are made from one projection take turns to write, over at most eight connections. One whose ledger is
+     * idle has neither a thread nor a connection, and notices a restored database only at its next block or {@link #list}.
+     *
+     * @param name 1 to 47 of a-z, 0-9 and -
+     */
+    public SqlProjection tenant(String name) {
+        if (!name.matches("[a-z0-9-]{1,47}")) {
+            throw new IllegalArgumentException("a tenant's name has 1 to 47 of a-z, 0-9 and -, not " + name);
+        }
+        return new SqlProjection(new TenantSchema(source, prefix + name.replace('-', '_')), prefix, derived, turns);
+    }
+
+    /**
+     * Drops the schema of a {@link #tenant} with all that is in it, for good. Blocks while the database works; may be repeated.
+     *
+     * @throws IllegalStateException when this is not a tenant's projection, or while it runs
+     * @throws LedgerException when the database fails
+     */
+    public void dropSchema() {
+        if (!(source instanceof TenantSchema schema) || (follower != null && !follower.isClosed())) {
+            throw new IllegalStateException("only the schema of a tenant that does not run can be dropped");
+        }
+        try {
+            schema.drop();
+        } catch (SQLException e) {
+            throw new LedgerException("the schema of the tenant cannot be dropped: " + SqlFaults.describe(e), e);
+        }
     }
 
     /**
@@ -145,7 +163,8 @@ public final class SqlProjection implements Projection {
                 source,
                 prefix,
                 Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
-                        .toList());
+                        .toList(),
+                turns);
     }
 
     /**
@@ -191,21 +210,32 @@ public final class SqlProjection implements Projection {
                 .sorted(Comparator.comparingInt(RecordContract::version))
                 .map(contract -> new SchemaDecoder(contract.codec().schema()))
                 .toList();
-        try (Connection connection = source.getConnection();
-                SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
-            SqlCatalog.prepare(sql, schemas);
-            DerivedRows.prepare(sql, derived);
+        try {
+            createSchema();
+            try (Connection connection = source.getConnection();
+                    SqlSession sql = new SqlSession(connection, prefix, SqlSession.WRITER_TIMEOUT_MS)) {
+                SqlCatalog.prepare(sql, schemas);
+                DerivedRows.prepare(sql, derived);
+            }
         } catch (SQLException e) {
             throw new LedgerException("the tables of the projection cannot be created: " + SqlFaults.describe(e), e);
         }
     }
 
-    /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
-    public SqlProjection dataSource(DataSource other) {
-        return new SqlProjection(other, prefix, derived);
+    private Void createSchema() throws SQLException {
+        if (source instanceof TenantSchema schema) {
+            schema.create();
+        }
+        return null;
     }
 
-    /** The database, through which the host can read the tables. */
+    /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
+    public SqlProjection dataSource(DataSource other) {
+        return new SqlProjection(
+                source instanceof TenantSchema schema ? schema.in(other) : other, prefix, derived, turns);
+    }
+
+    /** The database, through which the host can read the tables; of a tenant, with its schema selected. */
     public DataSource dataSource() {
         return source;
     }
@@ -215,89 +245,16 @@ public final class SqlProjection implements Projection {
         if (ledger != null) {
             throw new IllegalStateException("a projection serves one node once; make another");
         }
-        runtime = new SystemRuntime(
-                "tallystick-" + node.nodeId().shortHex(), (thread, thrown) -> {}, SystemRuntime.CLOCK, CLOSE_TIMEOUT);
-        caughtUpAt = runtime.nanoTime();
+        creations.add(0, this::createSchema);
+        // Only tenants share turns: any other projection keeps its own for as long as it runs.
+        WriterTurns shared = source instanceof TenantSchema ? turns : new WriterTurns();
+        follower = new Follower(node, new Follower.Target(source, prefix, derived, creations, shared));
         ledger = node;
-        runtime.serial("projection").execute(this::run);
+        follower.wake();
     }
 
-    /** The writer's thread. After any failure it begins again with a new connection. */
-    private void run() {
-        do {
-            try {
-                for (Callable<?> creation : creations) {
-                    creation.call();
-                }
-                connectAndFollow();
-            } catch (Exception | OutOfMemoryError | LinkageError e) {
-                report(e);
-            }
-        } while (!await(closing, PAUSES_WHEN_IDLE * PAUSE_MS));
-        ended.countDown();
-    }
-
-    private void connectAndFollow() throws SQLException {
-        try (Connection connection = source.getConnection()) {
-            writing = connection;
-            try (SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
-                LongConsumer pause = millis -> await(closing, millis);
-                follow(new ProjectionTracker(ledger, sql, derived, () -> cancelled, runtime::nanoTime, pause));
-            } finally {
-                writing = null;
-            }
-        }
-    }
-
-    /** Puts a failure into the status, and into the log unless it is the same as the last. */
-    private void report(Throwable failure) {
-        if (NodeResumingException.isBehind(failure)) {
-            return;
-        }
-        Status next = status.failing(SqlFaults.describe(failure));
-        if (!next.problem().equals(status.problem()) && !cancelled) {
-            LOG.warn("the projection waits for its database", SafeText.thrown(failure));
-        }
-        status = next;
-    }
-
-    /** Takes steps until the projection is closed, without a pause as long as the database is behind and moves. */
-    private void follow(ProjectionTracker tracker) throws SQLException {
-        boolean isClosing = false;
-        for (long round = 0; !cancelled; round++) {
-            long began = runtime.nanoTime();
-            long head = ledger.head().height();
-            if (tablesMissing) {
-                tablesMissing = false;
-                tracker.checkTables();
-            }
-            // It also looks when idle, to notice a restored database.
-            boolean due = head > status.verified().events() || round % PAUSES_WHEN_IDLE == 0;
-            if (due) {
-                status = tracker.step();
-            }
-            boolean caughtUp = status.verified().events() >= head;
-            if (caughtUp && status.problem().isEmpty()) {
-                caughtUpAt = began;
-            }
-            if (caughtUp || !status.moved()) {
-                if (isClosing) {
-                    return;
-                }
-                // After the call of close, one more round spares the next start a reading of the whole state.
-                isClosing = await(closing, PAUSE_MS);
-            }
-        }
-    }
-
-    /** Returns whether the latch is open, or the thread has been interrupted. */
-    private static boolean await(CountDownLatch latch, long millis) {
-        try {
-            return latch.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+    private Status status() {
+        return follower == null ? Status.UNKNOWN : follower.status();
     }
 
     @Override
@@ -305,7 +262,7 @@ public final class SqlProjection implements Projection {
         if (ledger == null) {
             throw new IllegalStateException("the projection has not been started; pass it to LedgerBuilder.service");
         }
-        Status now = status;
+        Status now = status();
         Mark mark = now.verified();
         BlockRef head = ledger.head();
         // A node that replaces its damaged store goes back, and need not return to the same blocks.
@@ -313,13 +270,12 @@ public final class SqlProjection implements Projection {
                 || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
         long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
         boolean caughtUp = blocks == 0 && now.problem().isEmpty();
-        long nanos = caughtUp ? 0 : runtime.nanoTime() - caughtUpAt;
-        return new Lag(blocks, Duration.ofNanos(nanos), now.problem(), mark.skipped());
+        return new Lag(blocks, caughtUp ? Duration.ZERO : follower.behindFor(), now.problem(), mark.skipped());
     }
 
     @Override
     public Erased erased() {
-        Status now = status;
+        Status now = status();
         Mark mark = now.verified(); // it can outlast its history while the database fails
         Set<String> places = new HashSet<>(now.places());
         derived.forEach(reference -> places.add(reference.describe())); // also if it is never reached
@@ -329,7 +285,7 @@ public final class SqlProjection implements Projection {
 
     @Override
     public List<String> warnings() {
-        Map<String, Long> rejected = status.rejected();
+        Map<String, Long> rejected = status().rejected();
         if (rejected.isEmpty()) {
             return List.of();
         }
@@ -341,9 +297,9 @@ public final class SqlProjection implements Projection {
 
     @Override
     public RowPage list(Selection selection) {
-        Map<String, SqlTable> tables = status.tables();
+        Map<String, SqlTable> tables = status().tables();
         SqlTable table = tables.get(new SqlTable.Source(selection.contract().name(), selection.name()).id());
-        if (tables.isEmpty() || cancelled) {
+        if (tables.isEmpty() || follower.isClosed()) {
             throw new LedgerBusyException("its database has not been filled yet, or is closed");
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
@@ -356,13 +312,19 @@ public final class SqlProjection implements Projection {
                     .blockHash(height)
                     .join()
                     .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
+            if (height < status().verified().height()) {
+                follower.wake();
+            }
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
             LOG.info("a list cannot be read: {}", SafeText.line(e.toString()));
             if (SqlFaults.isMissingObject(e)) {
-                tablesMissing = true;
+                follower.checkTables();
             }
             throw new LedgerBusyException("its database reports " + SqlFaults.describe(e));
+        } catch (LedgerBusyException e) {
+            follower.wake(); // the database may have been restored during a rest
+            throw e;
         } catch (CompletionException e) {
             throw e.getCause() instanceof LedgerException cause ? cause : e;
         }
@@ -373,9 +335,9 @@ public final class SqlProjection implements Projection {
         Mark mark = position.read()
                 .filter(Mark::hasState)
                 .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
-        int maxPolls = status.problem().isEmpty() ? MAX_AHEAD_POLLS : 0; // a known problem will not pass so soon
+        int maxPolls = status().problem().isEmpty() ? MAX_AHEAD_POLLS : 0; // a known problem will not pass so soon
         for (int poll = 0; poll < maxPolls && ledger.head().height() < mark.height(); poll++) {
-            await(closing, AHEAD_POLL_MS);
+            follower.pause(AHEAD_POLL_MS);
         }
         if (!position.isOnChain(mark)) {
             throw new LedgerBusyException("its database has a block " + mark.height() + " that this node lacks");
@@ -386,21 +348,9 @@ public final class SqlProjection implements Projection {
     /** Writes what is left for up to three seconds, then breaks off. Does not close the host's data source. */
     @Override
     public synchronized void close() {
-        if (runtime == null || cancelled) {
-            return;
+        if (follower != null && !follower.isClosed()) {
+            follower.close();
         }
-        closing.countDown();
-        await(ended, CLOSE_TIMEOUT.toMillis());
-        cancelled = true;
-        Connection stuck = writing;
-        try {
-            if (stuck != null) {
-                stuck.abort(Runnable::run);
-            }
-        } catch (SQLException e) {
-            LOG.debug("the connection cannot be aborted", SafeText.thrown(e));
-        }
-        runtime.close();
     }
 
     /** A class of its own, so that a host with another database can leave H2 out. */

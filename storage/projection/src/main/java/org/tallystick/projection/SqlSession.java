@@ -24,6 +24,9 @@ final class SqlSession implements AutoCloseable {
     /** The SQL state of a database that does not fit this node. The message is ours, and may be shown in health. */
     static final String MISMATCH = "TS001";
 
+    /** How long a writer waits for the database to answer. */
+    static final int WRITER_TIMEOUT_MS = 120_000;
+
     private static final int ROWS_PER_STATEMENT = 32;
     private static final int FIRST_POSTGRES_WITH_TRANSACTION_TIMEOUT = 17;
 

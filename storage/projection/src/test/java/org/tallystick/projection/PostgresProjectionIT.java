@@ -63,6 +63,16 @@ class PostgresProjectionIT extends ProjectionContract {
         return postgres.source("earnest", "town");
     }
 
+    /** Through PgBouncer, where it is installed: there a setting of the session would reach other tenants. */
+    @Override
+    public PGSimpleDataSource sourceOfTenants() throws Exception {
+        asAdministrator("grant create on database earnest to town");
+        PGSimpleDataSource source =
+                Postgres.poolerProgram().isPresent() ? postgres.pooler("earnest", "town") : source();
+        source.setPrepareThreshold(0);
+        return source;
+    }
+
     @Override
     public String createChildren() {
         return "create table children (name varchar, bill varchar collate \"nl-x-icu\") partition by hash (bill);"

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,11 +49,16 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** What holds in every database. */
 @Timeout(240)
-abstract class ProjectionContract implements DerivedRowsContract {
+abstract class ProjectionContract implements DerivedRowsContract, TenantsContract {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
+
+    @Override
+    public DataSource sourceOfTenants() throws Exception {
+        return source();
+    }
 
     Ledger open() {
         return Town.node(directory).service(SqlProjection.into(source())).open();

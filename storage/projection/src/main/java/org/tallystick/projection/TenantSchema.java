@@ -1,0 +1,181 @@
+package org.tallystick.projection;
+
+import java.io.PrintWriter;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+
+/**
+ * A view of a database in which names without a schema are those of one tenant.
+ *
+ * <p>In PostgreSQL each transaction sets the search path for itself, so a pooler may move a connection between transactions.
+ * Otherwise the session's setting is changed, and is restored before the connection goes back to its pool.
+ */
+final class TenantSchema implements DataSource {
+    private final DataSource database;
+    private final String name;
+
+    /** With a name that needs no quotation marks. */
+    TenantSchema(DataSource database, String name) {
+        this.database = database;
+        this.name = name;
+    }
+
+    /** The schema of the same name through another data source. */
+    TenantSchema in(DataSource other) {
+        return new TenantSchema(other, name);
+    }
+
+    /** Creates the schema if it is missing. A user who may not create schemas can work in one that exists. */
+    void create() throws SQLException {
+        try (Connection connection = database.getConnection();
+                SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
+            sql.begin();
+            sql.lockCatalog();
+            if (!sql.finds("select 1 from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) = ?", name)) {
+                sql.execute("create schema " + name);
+            }
+            sql.commit();
+        }
+    }
+
+    /** Drops the schema with all that is in it, if it exists. */
+    void drop() throws SQLException {
+        try (Connection connection = database.getConnection();
+                SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
+            sql.begin();
+            sql.execute("drop schema if exists " + name + " cascade");
+            sql.commit();
+        }
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        return inSchema(database.getConnection());
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        return inSchema(database.getConnection(user, password));
+    }
+
+    private Connection inSchema(Connection connection) {
+        Class<?>[] types = {Connection.class};
+        return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, new Binding(connection));
+    }
+
+    /** Selects the schema before a statement is made. For one thread at a time, as a connection is. */
+    private final class Binding implements InvocationHandler {
+        private final Connection connection;
+        private boolean inThisTransaction;
+        private String undo; // restores the session's setting; null while that is unchanged
+
+        Binding(Connection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            switch (method.getName()) {
+                case "createStatement", "prepareStatement", "prepareCall", "getSchema" -> select();
+                case "commit", "rollback", "setAutoCommit" -> inThisTransaction = false;
+                case "equals" -> {
+                    return proxy == arguments[0];
+                }
+                case "close" -> {
+                    close();
+                    return null;
+                }
+                default -> {}
+            }
+            try {
+                return method.invoke(connection, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }
+
+        private void select() throws SQLException {
+            if (inThisTransaction || undo != null) {
+                return;
+            }
+            if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+                String before = connection.getSchema();
+                execute("set schema " + name);
+                undo = "set schema \"" + before.replace("\"", "\"\"") + "\"";
+            } else if (connection.getAutoCommit()) {
+                execute("set search_path = " + name);
+                undo = "reset search_path";
+            } else {
+                execute("set local search_path = " + name);
+                inThisTransaction = true;
+            }
+        }
+
+        private void close() throws SQLException {
+            try (connection) {
+                if (!connection.isClosed() && !connection.getAutoCommit()) {
+                    connection.rollback();
+                }
+                if (undo != null && !connection.isClosed()) {
+                    execute(undo);
+                    if (!connection.getAutoCommit()) {
+                        connection.commit();
+                    }
+                }
+            }
+        }
+
+        private void execute(String sql) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Override
+    public PrintWriter getLogWriter() throws SQLException {
+        return database.getLogWriter();
+    }
+
+    @Override
+    public void setLogWriter(PrintWriter out) throws SQLException {
+        database.setLogWriter(out);
+    }
+
+    @Override
+    public int getLoginTimeout() throws SQLException {
+        return database.getLoginTimeout();
+    }
+
+    @Override
+    public void setLoginTimeout(int seconds) throws SQLException {
+        database.setLoginTimeout(seconds);
+    }
+
+    @Override
+    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+        return database.getParentLogger();
+    }
+
+    /** Never hands out the whole database. */
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        if (!isWrapperFor(type)) {
+            throw new SQLException("the schema " + name + " is no " + type.getName());
+        }
+        return type.cast(this);
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) {
+        return type.isInstance(this);
+    }
+}

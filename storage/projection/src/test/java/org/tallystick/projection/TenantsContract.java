@@ -1,0 +1,93 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.projection.ProjectionContract.PATIENCE;
+import static org.tallystick.projection.ProjectionContract.inStep;
+import static org.tallystick.projection.Town.call;
+import static org.tallystick.projection.Town.grant;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+
+/** Several ledgers in one database. */
+interface TenantsContract {
+    DataSource source();
+
+    /** A database in which the user may create schemas. */
+    DataSource sourceOfTenants() throws Exception;
+
+    @Test
+    default void eachTenantHasItsOwnSchemaAndNoConnectionWhileIdle(@TempDir Path directory) throws Exception {
+        DataSource database = sourceOfTenants();
+        List<Connection> connections = new CopyOnWriteArrayList<>();
+        SqlProjection all = SqlProjection.into(recording(database, connections));
+        SqlProjection first = all.tenant("den-haag");
+        SqlProjection second = all.tenant("delft");
+
+        try (Ledger denHaag = Town.node(directory.resolve("1")).service(first).open();
+                Ledger delft = Town.node(directory.resolve("2")).service(second).open()) {
+            call(denHaag, grant(1, 100, "of Den Haag"));
+            inStep(denHaag);
+            inStep(delft);
+            await().atMost(PATIENCE).until(() -> areClosed(connections));
+
+            call(delft, grant(1, 100, "of Delft"));
+
+            // The database is asked directly, since asking the projection would wake it too.
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(Town.sql(database, "select note from ledger_delft.ledger_grants_given"))
+                                    .containsExactly("of Delft"));
+            assertThat(Town.sql(first.dataSource(), "select note from ledger_grants_given"))
+                    .containsExactly("of Den Haag");
+            assertThatIllegalStateException().isThrownBy(first::dropSchema);
+        }
+        first.dropSchema();
+        first.dropSchema();
+
+        assertThat(
+                        Town.sql(
+                                database,
+                                "select lower(SCHEMA_NAME) from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) like 'ledger%'"))
+                .containsExactly("ledger_delft");
+        second.dropSchema();
+    }
+
+    @Test
+    default void aTenantsNameCannotHoldSqlOrStandForAnother() throws Exception {
+        SqlProjection all = SqlProjection.into(source());
+        for (String name : List.of("", "a;drop schema public", "den_haag", "Delft", "a".repeat(48))) {
+            assertThatIllegalArgumentException().isThrownBy(() -> all.tenant(name));
+        }
+        assertThatIllegalStateException().isThrownBy(all::dropSchema);
+    }
+
+    private static DataSource recording(DataSource database, List<Connection> connections) {
+        Class<?>[] types = {DataSource.class};
+        return (DataSource) Proxy.newProxyInstance(Town.class.getClassLoader(), types, (proxy, method, arguments) -> {
+            Connection connection = database.getConnection();
+            connections.add(connection);
+            return connection;
+        });
+    }
+
+    private static boolean areClosed(List<Connection> connections) throws SQLException {
+        for (Connection connection : connections) {
+            if (!connection.isClosed()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
