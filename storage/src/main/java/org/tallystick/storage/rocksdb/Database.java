@@ -156,7 +156,11 @@ final class Database implements AutoCloseable {
             descriptors.add(new ColumnFamilyDescriptor(name.getBytes(UTF_8), optionsFor(name, tuning)));
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        rocks = natives.own(opener.open(tuning.database(), directory.toString(), descriptors, handles));
+        DBOptions settings = tuning.database();
+        if (memory.isShared()) {
+            settings.setLogger(natives.own(new ErrorLog()));
+        }
+        rocks = natives.own(opener.open(settings, directory.toString(), descriptors, handles));
         Map<String, ColumnFamilyHandle> found = new HashMap<>();
         for (int i = 0; i < handles.size(); i++) {
             ColumnFamilyHandle handle = natives.own(handles.get(i));

@@ -8,7 +8,7 @@ import org.rocksdb.LRUCache;
  * One budget of memory outside the heap for the stores of many ledgers; see {@link RocksDbStorage#sharing}.
  *
  * <p>Half of it is a block cache that all stores use. The other half is for write buffers: when these exceed it together, the store
- * that holds the most writes its buffers to disk. Each open store needs some hundred kilobytes beside the budget.
+ * that holds the most writes its buffers to disk. Each open store needs about 1.2 MB beside the budget.
  *
  * <p>The memory is taken when the first store opens, and freed when the last one closes. Safe for use by several threads.
  */
@@ -18,10 +18,12 @@ public final class RocksDbMemory {
 
     private final long cacheBytes;
     private final WriteBufferBudget writeBuffers;
+    private final boolean shared;
     private Cache cache; // guarded by this; null while there are no users
     private int users; // guarded by this
 
-    private RocksDbMemory(long cacheBytes, long writeBufferBytes) {
+    private RocksDbMemory(long cacheBytes, long writeBufferBytes, boolean shared) {
+        this.shared = shared;
         this.cacheBytes = cacheBytes;
         this.writeBuffers = new WriteBufferBudget(writeBufferBytes);
     }
@@ -36,12 +38,16 @@ public final class RocksDbMemory {
             throw new IllegalArgumentException(
                     "the memory of the stores must be from " + MIN_BYTES + " to " + MAX_BYTES + " bytes, not " + bytes);
         }
-        return new RocksDbMemory(bytes / 2, bytes / 2);
+        return new RocksDbMemory(bytes / 2, bytes / 2, true);
     }
 
     /** The budget of a store that shares nothing. RocksDB itself bounds the write buffers of one store. */
     static RocksDbMemory ofOneStore(long cacheBytes) {
-        return new RocksDbMemory(cacheBytes, Long.MAX_VALUE);
+        return new RocksDbMemory(cacheBytes, Long.MAX_VALUE, false);
+    }
+
+    boolean isShared() {
+        return shared;
     }
 
     WriteBufferBudget writeBuffers() {
