@@ -57,7 +57,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "schema,   model codec internal.brake",
         "contract, model codec crypto schema internal.code", // a contract packages its own classes for a genesis
         "spi,      model codec crypto spi",
-        "proof,    model codec crypto schema contract spi.consensus",
+        "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
                 + " internal.repair internal.attachment internal.code",
     })

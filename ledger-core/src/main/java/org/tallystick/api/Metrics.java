@@ -17,7 +17,7 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
  * @param transactions that became final
  * @param pending transactions in the mempool
  * @param peers connected now
- * @param quorum validators that must be online
+ * @param quorum validators that must be online; with voting powers, as many as suffice whichever they are
  * @param validators those in force
  * @param verification of each batch of transaction signatures
  * @param execution of each block, built or checked

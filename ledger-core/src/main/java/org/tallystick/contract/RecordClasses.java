@@ -246,7 +246,7 @@ final class RecordClasses implements Binding {
                             + type.getSimpleName() + "> in the call, and keep its commitment");
         }
         List<RecordType.Field> fields = new ArrayList<>();
-        for (RecordComponent component : type.getRecordComponents()) {
+        for (RecordComponent component : ReleasedFields.of(type)) {
             FieldType field =
                     of(new DeclaredType(component.getAnnotatedType(), variables), use.in(component.getName()));
             fields.add(field(component, field));
@@ -384,7 +384,7 @@ final class RecordClasses implements Binding {
         Class<?> record = classes.get(type.name());
         Class<?>[] parameters = record == Attachment.class
                 ? new Class<?>[] {Deposit.class}
-                : Arrays.stream(record.getRecordComponents())
+                : ReleasedFields.of(record).stream()
                         .map(RecordComponent::getType)
                         .toArray(Class<?>[]::new);
         try {
@@ -400,9 +400,8 @@ final class RecordClasses implements Binding {
     public MethodHandle accessor(RecordType type, int field) {
         Class<?> record = classes.get(type.name());
         try {
-            Method accessor = record == Attachment.class
-                    ? record.getMethod("deposit")
-                    : record.getRecordComponents()[field].getAccessor();
+            Method accessor =
+                    record == Attachment.class ? record.getMethod("deposit") : ReleasedFields.accessor(record, field);
             accessor.setAccessible(true);
             return MethodHandles.lookup().unreflect(accessor);
         } catch (ReflectiveOperationException | RuntimeException e) {

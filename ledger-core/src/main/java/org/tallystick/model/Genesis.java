@@ -1,5 +1,6 @@
 package org.tallystick.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -216,6 +217,11 @@ public record Genesis(
                 economy);
     }
 
+    /** For how long a light client relies on the validators of a block; empty where that has no end. */
+    public Optional<Duration> trustingPeriod() {
+        return Optional.empty();
+    }
+
     /** Whether the ledger has a contract from the start. */
     public boolean lists(ContractId contract) {
         return contracts.stream().anyMatch(listed -> listed.id().equals(contract));
@@ -231,6 +237,7 @@ public record Genesis(
         private final String network;
         private final String engine;
         private final List<Validator> validators = new ArrayList<>();
+        private final List<Long> powers = new ArrayList<>();
         private final List<NodeId> nodes = new ArrayList<>();
         private final List<ContractRef> contracts = new ArrayList<>();
         private final List<GenesisAccount> accounts = new ArrayList<>();
@@ -253,9 +260,15 @@ public record Genesis(
             return this;
         }
 
-        /** Adds a validator of the first epoch. */
+        /** Adds a validator of the first epoch, with the voting power 1. */
         public Builder validator(Validator value) {
+            return validator(value, 1);
+        }
+
+        /** Adds a validator of the first epoch with a voting power, from 1 to {@link ValidatorSet#MAX_POWER}. */
+        public Builder validator(Validator value, long power) {
             validators.add(value);
+            powers.add(power);
             return this;
         }
 
@@ -336,7 +349,7 @@ public record Genesis(
                     network,
                     timestamp.toEpochMilli(),
                     engine,
-                    new ValidatorSet(0, validators),
+                    new ValidatorSet(0, validators, powers),
                     openNetwork,
                     nodes.stream().sorted().toList(),
                     timeZone == null

@@ -30,12 +30,33 @@ public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optio
     }
 
     /**
-     * The configuration of the next epoch, with the same parameters and governors.
+     * The configuration of the next epoch, with the same parameters and governors. A validator that keeps its voting key
+     * keeps its power; a new one has the power 1.
      *
      * @throws IllegalArgumentException when the validators are no {@link ValidatorSet}
      */
     public LedgerConfig next(List<Validator> nextValidators) {
-        return new LedgerConfig(new ValidatorSet(epoch() + 1, nextValidators), parameters, governance);
+        return next(
+                nextValidators, nextValidators.stream().map(this::presentPower).toList());
+    }
+
+    /**
+     * The configuration of the next epoch with other voting powers, and the same parameters and governors.
+     *
+     * @throws IllegalArgumentException when validators and powers are no {@link ValidatorSet}
+     */
+    public LedgerConfig next(List<Validator> nextValidators, List<Long> powers) {
+        return with(new ValidatorSet(epoch() + 1, nextValidators, powers));
+    }
+
+    private long presentPower(Validator validator) {
+        int index = validators.indexOf(validator.key()).orElse(-1);
+        return index < 0 ? 1 : validators.power(index);
+    }
+
+    /** The same with other validators. */
+    public LedgerConfig with(ValidatorSet other) {
+        return new LedgerConfig(other, parameters, governance);
     }
 
     /** The same with other parameters. */

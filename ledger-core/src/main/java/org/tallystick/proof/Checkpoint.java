@@ -1,6 +1,10 @@
 package org.tallystick.proof;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
@@ -21,24 +25,82 @@ import org.tallystick.model.LedgerConfig;
  * @param block the block's hash; {@link Hash#ZERO} when only the genesis is known
  * @param config the configuration in force at the block. For the last block of an epoch a node gives the next one; a light
  *     client knows only the one that ends
+ * @param trust for how long the validators of the configuration are relied on; empty for no end
  */
-public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig config) {
+public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig config, Optional<Trust> trust) {
     private static final Bytes MAGIC = Bytes.utf8("tallystick/check");
     private static final int VERSION = 1;
+
+    /** Of a checkpoint that ends with its trusting period. */
+    private static final int EXPIRING = 2;
+
+    /**
+     * The trusting period of a checkpoint. Where validators are bound by stake, it must be shorter than the unbonding delay:
+     * afterwards they can sign another history and lose nothing.
+     *
+     * @param since the time of the block, from 1970 to the year 9999; cut to whole milliseconds
+     * @param period from 1 ms to {@link #MAX_PERIOD}; cut to whole milliseconds
+     */
+    public record Trust(Instant since, Duration period) {
+        /** The longest trusting period, a hundred years. */
+        public static final Duration MAX_PERIOD = Duration.ofDays(36_500);
+
+        private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+
+        /** Checks the bounds. */
+        public Trust {
+            since = since.truncatedTo(ChronoUnit.MILLIS);
+            period = period.truncatedTo(ChronoUnit.MILLIS);
+            if (period.isZero() || period.isNegative() || period.compareTo(MAX_PERIOD) > 0) {
+                throw new IllegalArgumentException("a trusting period is from 1 ms to 36,500 days, not " + period);
+            }
+            if (since.isBefore(Instant.EPOCH) || since.isAfter(LATEST)) {
+                throw new IllegalArgumentException("a trusting period begins from 1970 to 9999, not at " + since);
+            }
+        }
+    }
 
     /** Rejects null and a negative height. */
     public Checkpoint {
         Objects.requireNonNull(chainId, "chainId");
         Objects.requireNonNull(block, "block");
         Objects.requireNonNull(config, "config");
+        Objects.requireNonNull(trust, "trust");
         if (height < 0) {
             throw new IllegalArgumentException("a height is at least 0, not " + height);
         }
     }
 
-    /** The checkpoint of a genesis. */
+    /** A checkpoint that never expires. */
+    public Checkpoint(Hash chainId, long height, Hash block, LedgerConfig config) {
+        this(chainId, height, block, config, Optional.empty());
+    }
+
+    /** The checkpoint of a genesis, with its {@linkplain Genesis#trustingPeriod trusting period}. */
     public static Checkpoint of(Genesis genesis) {
-        return new Checkpoint(GenesisCodec.chainId(genesis), 0, Hash.ZERO, genesis.config());
+        Optional<Trust> trust =
+                genesis.trustingPeriod().map(period -> new Trust(Instant.ofEpochMilli(genesis.timestamp()), period));
+        return new Checkpoint(GenesisCodec.chainId(genesis), 0, Hash.ZERO, genesis.config(), trust);
+    }
+
+    /**
+     * The same with another trusting period. A light client hands the period on to the checkpoints that it reaches.
+     *
+     * @param since the time of the block
+     * @throws IllegalArgumentException when the two are no {@link Trust}
+     */
+    public Checkpoint trustedFor(Instant since, Duration period) {
+        return new Checkpoint(chainId, height, block, config, Optional.of(new Trust(since, period)));
+    }
+
+    /** The first moment at which a light client no longer relies on this checkpoint; empty if there is none. */
+    public Optional<Instant> expiry() {
+        return trust.map(known -> known.since().plus(known.period()));
+    }
+
+    /** Whether the trusting period is over at a time. */
+    public boolean isExpiredAt(Instant now) {
+        return expiry().filter(end -> !now.isBefore(end)).isPresent();
     }
 
     /**
@@ -52,8 +114,14 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     /** The canonical encoding, to keep it in a file. */
     public Bytes toBytes() {
         CanonicalWriter out = new CanonicalWriter(1024);
-        out.raw(MAGIC).u8(VERSION).hash(chainId).u64(height).hash(block);
+        out.raw(MAGIC)
+                .u8(trust.isPresent() ? EXPIRING : VERSION)
+                .hash(chainId)
+                .u64(height)
+                .hash(block);
         ConfigCodec.write(config, out);
+        trust.ifPresent(known ->
+                out.u64(known.since().toEpochMilli()).u64(known.period().toMillis()));
         return out.toBytes();
     }
 
@@ -67,10 +135,24 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
         if (encoded.size() < MAGIC.size() || !in.raw("mark", MAGIC.size()).equals(MAGIC)) {
             throw new MalformedException("it does not begin with " + MAGIC.toUtf8() + " as a checkpoint does");
         }
-        in.version("checkpoint", VERSION);
-        Checkpoint checkpoint =
-                new Checkpoint(in.hash("chain id"), in.u64("height"), in.hash("block"), ConfigCodec.read(in));
+        int version = in.u8("version of the checkpoint");
+        if (version != VERSION && version != EXPIRING) {
+            throw new MalformedException(
+                    "checkpoint version " + version + " is not known; this is version " + EXPIRING);
+        }
+        Checkpoint checkpoint = new Checkpoint(
+                in.hash("chain id"),
+                in.u64("height"),
+                in.hash("block"),
+                ConfigCodec.read(in),
+                version == EXPIRING
+                        ? Optional.of(in.part("trusting period", Checkpoint::readTrust))
+                        : Optional.empty());
         in.end("the checkpoint");
         return checkpoint;
+    }
+
+    private static Trust readTrust(CanonicalReader in) throws MalformedException {
+        return new Trust(Instant.ofEpochMilli(in.u64("time")), Duration.ofMillis(in.u64("trusting period")));
     }
 }

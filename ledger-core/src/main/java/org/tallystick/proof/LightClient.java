@@ -1,10 +1,14 @@
 package org.tallystick.proof;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
@@ -14,6 +18,7 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -37,18 +42,27 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * <p>Immutable; any thread may call it. To move on, call {@link #movedTo} with the {@link Verified#checkpoint() checkpoint} of a
  * result. That is as reliable as what the client trusts: an attacker who once held a quorum of an old epoch's keys could
  * make up another continuation of it, so a client that is seldom used should begin from a checkpoint that is recent.
+ *
+ * <p>A checkpoint with a {@linkplain Checkpoint#trust() trusting period} enforces that: once it has expired, the client rejects
+ * every proof. A genesis with staking has such a period, and so have the checkpoints of its ledger.
  */
 public final class LightClient {
+    /** How far an attested block may be dated ahead of the clock of a client with a trusting period. */
+    public static final Duration MAX_CLOCK_DRIFT = Duration.ofMinutes(10);
+
     private final Checkpoint trusted;
     private final Function<Parameters, FinalityVerifier> finality;
     private final SignatureVerifier signatures;
     private final Set<Hash> accepted;
+    private final InstantSource clock;
 
     private LightClient(
             Checkpoint trusted,
             Function<Parameters, FinalityVerifier> finality,
             SignatureVerifier signatures,
-            Set<Hash> accepted) {
+            Set<Hash> accepted,
+            InstantSource clock) {
+        this.clock = Objects.requireNonNull(clock, "clock");
         this.accepted = Set.copyOf(accepted);
         this.trusted = Objects.requireNonNull(trusted, "trusted");
         this.finality = Objects.requireNonNull(finality, "finality");
@@ -67,7 +81,7 @@ public final class LightClient {
 
     /** A client that trusts a checkpoint; otherwise as {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of());
+        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK);
     }
 
     /**
@@ -77,17 +91,27 @@ public final class LightClient {
     public LightClient acceptingRecoveries(Collection<Hash> ids) {
         Set<Hash> all = new HashSet<>(accepted);
         all.addAll(ids);
-        return new LightClient(trusted, finality, signatures, all);
+        return new LightClient(trusted, finality, signatures, all, clock);
     }
 
     /** The same, trusting this checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
-        return new LightClient(checkpoint, finality, signatures, accepted);
+        return new LightClient(checkpoint, finality, signatures, accepted, clock);
     }
 
     /** The same with another provider of the signature rule. */
     public LightClient with(SignatureVerifier verifier) {
-        return new LightClient(trusted, finality, verifier, accepted);
+        return new LightClient(trusted, finality, verifier, accepted, clock);
+    }
+
+    /** The same with another clock than the system's. Only a checkpoint with a trusting period makes the client read it. */
+    public LightClient with(InstantSource time) {
+        return new LightClient(trusted, finality, signatures, accepted, time);
+    }
+
+    /** The same with a clock that stands at a time, such as that of the block in which a contract verifies a proof. */
+    public LightClient at(Instant now) {
+        return with(InstantSource.fixed(now));
     }
 
     /** The trusted checkpoint. */
@@ -123,6 +147,10 @@ public final class LightClient {
     }
 
     private Verified judge(Proof proof) throws Unconvincing {
+        Optional<Instant> now = trusted.trust().map(trust -> clock.instant());
+        if (now.isPresent()) {
+            checkTime(proof.attested(), now.get());
+        }
         LedgerConfig config = trusted.config();
         long height = config.epoch() == 0 ? 0 : -1;
         List<RecoveryNotice> recoveries = new ArrayList<>();
@@ -162,14 +190,35 @@ public final class LightClient {
                 hash,
                 subject,
                 attestors(config, proof.certificate()),
-                newer(attested, hash, config),
+                newer(attested, hash, config, now),
                 recoveries);
     }
 
-    private Checkpoint newer(BlockHeader attested, Hash hash, LedgerConfig config) {
-        return attested.height() > trusted.height()
-                ? new Checkpoint(trusted.chainId(), attested.height(), hash, config)
-                : trusted;
+    /** The trusted checkpoint and the clock decide on expiry. No time in the proof does, as its signers choose those. */
+    private void checkTime(BlockHeader attested, Instant now) throws Unconvincing {
+        require(
+                !trusted.isExpiredAt(now),
+                Reason.EXPIRED,
+                "the trusted " + (trusted.height() == 0 ? "genesis" : "checkpoint at block " + trusted.height())
+                        + " expired at " + trusted.expiry().orElseThrow() + ", and its validators may have unbonded;"
+                        + " take a recent checkpoint from your own node or a member that you trust");
+        require(
+                attested.timestamp() <= now.plus(MAX_CLOCK_DRIFT).toEpochMilli(),
+                Reason.FROM_THE_FUTURE,
+                "block " + attested.height() + " is dated " + Instant.ofEpochMilli(attested.timestamp())
+                        + ", but it is " + now + " here; check this clock");
+    }
+
+    /** A new trusting period begins at the block's time, and never later than now. */
+    private Checkpoint newer(BlockHeader attested, Hash hash, LedgerConfig config, Optional<Instant> now) {
+        if (attested.height() <= trusted.height()) {
+            return trusted;
+        }
+        Optional<Checkpoint.Trust> renewed = trusted.trust().map(trust -> {
+            long since = Math.min(attested.timestamp(), now.orElseThrow().toEpochMilli());
+            return new Checkpoint.Trust(Instant.ofEpochMilli(since), trust.period());
+        });
+        return new Checkpoint(trusted.chainId(), attested.height(), hash, config, renewed);
     }
 
     /** The block is this ledger's, of the epoch of this configuration, and final; returns its hash. */
@@ -191,7 +240,8 @@ public final class LightClient {
                 Reason.BAD_CERTIFICATE,
                 "the certificate does not show that block " + header.height() + ", " + hash
                         + ", is final: the header or certificate was modified, or it was not signed by "
-                        + validators.quorum() + " of the " + validators.size() + " validators of epoch "
+                        + validators.quorum() + " of the " + validators.totalPower()
+                        + (validators.hasPowers() ? " units of voting power" : " validators") + " of epoch "
                         + config.epoch());
         checkAgainstTrusted(header, hash);
         return hash;

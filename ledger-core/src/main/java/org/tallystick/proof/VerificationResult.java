@@ -143,6 +143,10 @@ public sealed interface VerificationResult {
         /** A claim does not hold for the block. */
         BAD_CLAIM,
         /** It is attested, and contradicts what is trusted: the ledger has forked, or the trusted block is not its own. */
-        CONTRADICTION
+        CONTRADICTION,
+        /** The trusting period of the checkpoint is over, so nothing is proven from it; a recent one is needed. */
+        EXPIRED,
+        /** The attested block is dated too far ahead of the client's clock. Only with a trusting period. */
+        FROM_THE_FUTURE
     }
 }

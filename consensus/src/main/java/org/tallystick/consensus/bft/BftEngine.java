@@ -8,7 +8,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * The BFT consensus engine, {@code bft}, with immediate finality. It tolerates f faulty validators of n ≥ 3f + 1 under
+ * The BFT consensus engine, {@code bft}, with immediate finality. It tolerates faulty validators with less than a third of the voting power, under
  * partial synchrony. It is Simplex (Chan and Pass, TCC 2023) in its notarize, nullify and finalize form. What it does, byte
  * for byte, stands in {@code ledger-core/docs/reference/consensus-bft.md}.
  *

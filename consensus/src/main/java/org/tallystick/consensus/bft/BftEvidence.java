@@ -44,7 +44,7 @@ final class BftEvidence implements EvidenceVerifier {
             return false;
         }
         int validator = first.get().validator();
-        int leader = (int) (first.get().view() % validators.size());
+        int leader = new LeaderSchedule(validators).leader(first.get().view());
         Optional<String> kind = contradiction(first.get(), second.get(), leader == validator);
         PublicKey key = validators.get(validator).key();
         return kind.isPresent()

@@ -11,7 +11,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * A block is final when a quorum has voted finalize for exactly it: q distinct validators, the same chain, epoch,
+ * A block is final when a quorum has voted finalize for exactly it: distinct validators with the power q, the same chain, epoch,
  * height and hash. A notarization never proves finality to anyone.
  */
 final class BftFinalityVerifier implements FinalityVerifier {
@@ -33,7 +33,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
                 || proof.kind() != VoteKind.FINALIZE
                 || proof.subject().height() != header.height()
                 || !proof.subject().block().equals(hash)
-                || proof.votes().size() < validators.quorum()) {
+                || !proof.hasQuorum(validators)) {
             return false;
         }
         Bytes message = Bytes.wrap(proof.subject().signedMessage(chainId, validators.epoch()));

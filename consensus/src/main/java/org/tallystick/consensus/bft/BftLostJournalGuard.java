@@ -236,17 +236,19 @@ final class BftLostJournalGuard {
             return;
         }
         sawOpen[reporter] = true;
-        int open = 0;
-        for (boolean saw : sawOpen) {
-            open += saw ? 1 : 0;
-        }
-        int others = core.committee().size() - (core.committee().isMember() ? 1 : 0);
-        if (open >= Math.min(core.committee().quorum(), others)) {
+        if (areEnough(sawOpen)) {
             witness();
             if (core.role() != Role.CONFIRMING) {
                 core.out().cancel(Timers.QUERY);
             }
         }
+    }
+
+    /** Whether the validators that have answered hold a quorum, or are all others where these hold less. */
+    private boolean areEnough(boolean[] answered) {
+        Committee committee = core.committee();
+        long power = committee.validators().powerOf(validator -> answered[validator]);
+        return power >= Math.min(committee.quorum(), committee.powerOfOthers());
     }
 
     private void witness() {
@@ -282,12 +284,7 @@ final class BftLostJournalGuard {
     }
 
     private void confirmIfEnough() {
-        int count = 0;
-        for (boolean none : heldNone) {
-            count += none ? 1 : 0;
-        }
-        Committee committee = core.committee();
-        if (core.role() != Role.CONFIRMING || count < Math.min(committee.quorum(), committee.size() - 1)) {
+        if (core.role() != Role.CONFIRMING || !areEnough(heldNone)) {
             return;
         }
         core.setRole(Role.VALIDATOR);

@@ -87,14 +87,28 @@ final class BftMessageValidator {
         if (vote.validator() == core.committee().leader(vote.view())) {
             slot.confirm(vote);
         }
-        if (tally.add(vote) && tally.certificate() == null) {
+        if (tally.add(vote, core.committee().power(vote.validator())) && tally.certificate() == null) {
             complete(tally, vote.subject());
         }
     }
 
+    /**
+     * Makes the certificates that a crash has kept from the journal. The votes that it restores are a quorum where one or two
+     * validators hold that much power, and no further vote need ever come.
+     */
+    void completeRestored() {
+        for (ViewSlot slot : List.copyOf(core.views().above(core.views().headView()))) {
+            for (VoteKind kind : VoteKind.values()) {
+                if (!slot.certified()) {
+                    slot.tally(kind).subjects().forEach(subject -> complete(slot.tally(kind), subject));
+                }
+            }
+        }
+    }
+
     private void complete(BftVoteTally tally, Subject subject) {
-        if (tally.count(subject) >= core.committee().quorum()) {
-            certifier.add(tally.assemble(subject, core.committee().quorum()));
+        if (tally.power(subject) >= core.committee().quorum()) {
+            certifier.add(tally.assemble(subject, core.committee()));
         }
     }
 
@@ -126,8 +140,7 @@ final class BftMessageValidator {
             guard.sawOwn(own, from);
         }
         ViewTable views = core.views();
-        int quorum = core.committee().quorum();
-        if (certificate.votes().size() < quorum) {
+        if (!certificate.hasQuorum(core.committee().validators())) {
             return;
         }
         if (certificate.view() <= views.headView()
@@ -144,24 +157,37 @@ final class BftMessageValidator {
         boolean near = certificate.view() <= views.current() + Limits.VOTE_WINDOW;
         ViewSlot slot = near ? views.at(certificate.view()) : new ViewSlot(certificate.view());
         BftVoteTally tally = (known != null ? known : slot).tally(certificate.kind());
+        checkLacking(certificate, tally, from);
+    }
+
+    private void checkLacking(Certificate certificate, BftVoteTally tally, NodeId from) {
+        Committee committee = core.committee();
         List<Vote> fresh = new ArrayList<>();
-        int verified = 0;
-        int underWay = 0;
+        long verified = 0;
+        long underWay = 0;
         for (Vote vote : certificate.votes()) {
             if (tally.has(vote)) {
-                verified++;
+                verified += committee.power(vote.validator());
             } else if (tally.isPending(vote)) {
-                underWay++;
+                underWay += committee.power(vote.validator());
             } else {
                 fresh.add(vote);
             }
         }
-        int lacking = quorum - verified - underWay;
+        if (verified >= committee.quorum() && tally.certificate() == null) {
+            complete(tally, certificate.subject()); // of votes that the journal restored
+            return;
+        }
+        long lacking = committee.quorum() - verified - underWay;
         if (lacking <= 0) {
             tally.park(from, certificate); // votes under way are likely to make one here
             return;
         }
-        List<Vote> needed = List.copyOf(fresh.subList(0, lacking));
+        int taken = 0;
+        while (lacking > 0) {
+            lacking -= committee.power(fresh.get(taken++).validator());
+        }
+        List<Vote> needed = List.copyOf(fresh.subList(0, taken));
         if (underWay > 0) {
             tally.park(from, certificate);
         }

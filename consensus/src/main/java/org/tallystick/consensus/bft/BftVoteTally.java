@@ -36,7 +36,7 @@ final class BftVoteTally {
     private static final class Group {
         private final Subject subject;
         private final Ballots ballots = new Ballots();
-        private int count;
+        private long power;
 
         Group(Subject subject) {
             this.subject = subject;
@@ -50,8 +50,8 @@ final class BftVoteTally {
     private final Map<Integer, Vote> again = new LinkedHashMap<>(0);
     private Certificate certificate;
 
-    /** Adds a verified vote. False when it was there already. */
-    boolean add(Vote vote) {
+    /** Adds a verified vote with the power of its validator. False when it was there already. */
+    boolean add(Vote vote, long power) {
         Group group = group(vote.subject());
         if (group == null) {
             group = new Group(vote.subject());
@@ -61,7 +61,7 @@ final class BftVoteTally {
             return false;
         }
         group.ballots.put(vote.validator(), vote);
-        group.count++;
+        group.power += power;
         return true;
     }
 
@@ -108,26 +108,34 @@ final class BftVoteTally {
         return subjects >= MAX_SUBJECTS_OF_ONE;
     }
 
-    /** How many verified votes there are, whatever they say. */
-    int size() {
-        int size = 0;
+    /** The power of all verified votes, whatever they say. */
+    long power() {
+        long power = 0;
         for (Group group : groups) {
-            size += group.count;
+            power += group.power;
         }
-        return size;
+        return power;
     }
 
-    int count(Subject subject) {
+    /** The power of the verified votes that say this. */
+    long power(Subject subject) {
         Group group = group(subject);
-        return group == null ? 0 : group.count;
+        return group == null ? 0 : group.power;
+    }
+
+    /** What the verified votes say. */
+    List<Subject> subjects() {
+        return groups.stream().map(group -> group.subject).toList();
     }
 
     /** The first votes that make a quorum. */
-    Certificate assemble(Subject subject, int quorum) {
-        List<Vote> votes = new ArrayList<>(quorum);
+    Certificate assemble(Subject subject, Committee committee) {
+        List<Vote> votes = new ArrayList<>(committee.size());
+        long lacking = committee.quorum();
         for (Vote vote : group(subject).ballots.votes) {
-            if (vote != null && votes.size() < quorum) {
+            if (vote != null && lacking > 0) {
                 votes.add(vote);
+                lacking -= committee.power(vote.validator());
             }
         }
         return new Certificate(subject, votes);

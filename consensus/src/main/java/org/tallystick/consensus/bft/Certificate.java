@@ -1,6 +1,7 @@
 package org.tallystick.consensus.bft;
 
 import java.util.List;
+import org.tallystick.model.ValidatorSet;
 
 /**
  * Votes of several validators that say the same. Whether they are enough, and genuine, is for the reader to check.
@@ -26,6 +27,15 @@ record Certificate(Subject subject, List<Vote> votes) implements Item {
 
     long view() {
         return subject.view();
+    }
+
+    /** Whether its signers hold a quorum of the power. */
+    boolean hasQuorum(ValidatorSet validators) {
+        long power = 0;
+        for (Vote vote : votes) {
+            power += validators.power(vote.validator());
+        }
+        return power >= validators.quorum();
     }
 
     /** The vote of a validator in it, or null. */

@@ -18,6 +18,9 @@ final class Committee {
     private final Signer signer;
     private final int self;
     private final Bytes engineFields;
+    private final long quorum;
+    private final long maxFaulty;
+    private final LeaderSchedule leaders;
     private final Map<NodeId, Integer> byNode = new HashMap<>(); // looked up, never iterated
 
     Committee(EngineContext context) {
@@ -26,6 +29,9 @@ final class Committee {
         signer = context.signer().orElse(null);
         self = signer == null ? -1 : validators.indexOf(signer.publicKey()).orElse(-1);
         engineFields = engineFields(validators.epoch());
+        quorum = validators.quorum();
+        maxFaulty = validators.maxFaulty();
+        leaders = new LeaderSchedule(validators);
         for (int i = 0; i < validators.size(); i++) {
             byNode.put(validators.get(i).node(), i);
         }
@@ -48,12 +54,23 @@ final class Committee {
         return validators.size();
     }
 
-    int quorum() {
-        return validators.quorum();
+    /** The power that a certificate needs. */
+    long quorum() {
+        return quorum;
     }
 
-    int maxFaulty() {
-        return validators.maxFaulty();
+    /** The power that may be faulty. */
+    long maxFaulty() {
+        return maxFaulty;
+    }
+
+    long power(int validator) {
+        return validators.power(validator);
+    }
+
+    /** The power of all validators but this node's. */
+    long powerOfOthers() {
+        return validators.powerOf(validator -> validator != self);
     }
 
     /** Index of this node's validator, or -1 for an observer. */
@@ -65,9 +82,12 @@ final class Committee {
         return self >= 0;
     }
 
-    /** The leader of a view, by rotation. */
     int leader(long view) {
-        return (int) (view % validators.size());
+        return leaders.leader(view);
+    }
+
+    LeaderSchedule leaders() {
+        return leaders;
     }
 
     boolean leads(long view) {

@@ -72,6 +72,7 @@ final class EpochProtocol {
     void start(EngineEvent.Start start, boolean vouched, boolean over, Consumer<Effect> effects) {
         core.out().open(effects);
         recovery.start(start, vouched, over);
+        messageValidator.completeRestored();
         settle();
     }
 

@@ -156,9 +156,8 @@ final class Fetcher {
             }
         }
         for (ViewSlot ahead : table.above(table.current())) {
-            // More validators than can be faulty are there, so there is a certificate that leads there.
-            if (ahead.hasMoreVoicesThan(
-                    core.committee().maxFaulty(), core.committee().size())) {
+            // More power than can be faulty is there, so there is a certificate that leads there.
+            if (ahead.hasHonestVoice(core.committee())) {
                 request(table.current(), ahead.view() - 1);
                 return true;
             }

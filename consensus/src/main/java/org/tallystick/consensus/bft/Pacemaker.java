@@ -9,7 +9,7 @@ import org.tallystick.model.Hash;
 final class Pacemaker {
     private static final long OFF = -1;
 
-    /** A leader that was silent for a whole round of leaders gets this part of the usual time. */
+    /** A leader that has been silent since its last turn gets this part of the usual time. */
     private static final int SILENT_FRACTION = 10;
 
     private final Core core;
@@ -78,7 +78,7 @@ final class Pacemaker {
         long heard = guard.lastHeard(leader);
         return leader != core.committee().self()
                 && heard >= 0
-                && heard < view - core.committee().size();
+                && core.committee().leaders().ledAfter(heard, view);
     }
 
     private void updateView() {
@@ -96,7 +96,7 @@ final class Pacemaker {
 
     /**
      * Rule: When timers run. On a transaction held that could be included, a notarized block that is not final, a
-     * genuine proposal of the view, or votes of the view from f + 1 validators; also when a heartbeat or the end of
+     * genuine proposal of the view, or votes of the view with the power f + 1; also when a heartbeat or the end of
      * the epoch is due.
      */
     private boolean isViewWaiting() {
@@ -118,10 +118,7 @@ final class Pacemaker {
             return false;
         }
         boolean proposed = slot.proposal() != null && slot.proposalGenuine();
-        return proposed
-                || slot.own(VoteKind.NOTARIZE) != null
-                || slot.hasMoreVoicesThan(
-                        core.committee().maxFaulty(), core.committee().size());
+        return proposed || slot.own(VoteKind.NOTARIZE) != null || slot.hasHonestVoice(core.committee());
     }
 
     /** Rule: The last block. The leader gives finalize votes a moment before it proposes an empty block. */

@@ -75,7 +75,8 @@ final class Recovery {
         if (proposal.view() >= core.views().headView()) {
             ViewSlot slot = core.views().at(proposal.view());
             slot.setProposal(proposal, true);
-            slot.tally(VoteKind.NOTARIZE).add(proposal.vote(leader));
+            slot.tally(VoteKind.NOTARIZE)
+                    .add(proposal.vote(leader), core.committee().power(leader));
             core.blocks().offer(proposal.block(), slot.notarized() != null, true);
         }
         if (leader == core.committee().self()) {
@@ -89,7 +90,7 @@ final class Recovery {
         if (vote.view() >= core.views().headView()) {
             ViewSlot slot = core.views().at(vote.view());
             slot.setOwn(vote);
-            slot.tally(vote.kind()).add(vote);
+            slot.tally(vote.kind()).add(vote, core.committee().power(vote.validator()));
         }
     }
 }

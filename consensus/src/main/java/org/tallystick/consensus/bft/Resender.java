@@ -82,8 +82,7 @@ final class Resender {
             return false;
         }
         if (slot.own(VoteKind.NULLIFY) != null) {
-            return slot.hasMoreVoicesThan(
-                    core.committee().maxFaulty(), core.committee().size());
+            return slot.hasHonestVoice(core.committee());
         }
         return slot.own(VoteKind.NOTARIZE) != null;
     }
@@ -115,8 +114,7 @@ final class Resender {
         return slot != null
                 && core.readyTransactions() > 0
                 && slot.own(VoteKind.NULLIFY) != null
-                && !slot.hasMoreVoicesThan(
-                        core.committee().maxFaulty(), core.committee().size());
+                && !slot.hasHonestVoice(core.committee());
     }
 
     private boolean isOwnProposal(ViewSlot slot) {
@@ -159,15 +157,17 @@ final class Resender {
     }
 
     /**
-     * The votes that make others join: f + 1 that nullify. Each of them may be the only one that has the votes of the
+     * The votes that make others join: the power f + 1 that nullifies. Each of them may be the only one that has the votes of the
      * others, and without them no other ever joins.
      */
     private void addOthersVotes(ViewSlot slot, List<Item> items) {
-        int left = Math.min(core.committee().maxFaulty(), MAX_OTHERS);
-        for (int i = 0; i < core.committee().size() && left > 0; i++) {
+        long lacking = core.committee().maxFaulty();
+        int left = MAX_OTHERS;
+        for (int i = 0; i < core.committee().size() && lacking > 0 && left > 0; i++) {
             Vote vote = slot.tally(VoteKind.NULLIFY).of(i);
             if (vote != null && i != core.committee().self()) {
                 items.add(vote);
+                lacking -= core.committee().power(i);
                 left--;
             }
         }

@@ -147,15 +147,17 @@ final class ViewSlot {
         return false;
     }
 
-    /** Whether more than a number of the validators have voted in this view. */
-    boolean hasMoreVoicesThan(int number, int validators) {
-        int votes = 0;
+    /** Whether validators with more power than can be faulty have voted in this view. */
+    boolean hasHonestVoice(Committee committee) {
+        long faulty = committee.maxFaulty();
+        long votes = 0;
         for (BftVoteTally tally : tallies) {
-            votes += tally.size();
+            votes += tally.power();
         }
-        int voices = 0;
-        for (int i = 0; i < validators && votes > number; i++) { // asked after each event, so it ends early
-            if (heardOf(i) && ++voices > number) {
+        long voices = 0;
+        for (int i = 0; i < committee.size() && votes > faulty; i++) { // asked after each event, so it ends early
+            voices += heardOf(i) ? committee.power(i) : 0;
+            if (voices > faulty) {
                 return true;
             }
         }

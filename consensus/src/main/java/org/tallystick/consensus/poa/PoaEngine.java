@@ -38,6 +38,9 @@ public final class PoaEngine implements ConsensusEngine {
     @Override
     public void require(ValidatorSet validators, Parameters parameters) {
         PoaSettings.of(parameters);
+        if (validators.hasPowers()) {
+            throw new IllegalArgumentException("poa has no voting power; give every validator the power 1, or use bft");
+        }
         if (validators.size() > Turn.MAX_AUTHORITIES) {
             throw new IllegalArgumentException("poa has at most 255 authorities, not " + validators.size());
         }

@@ -66,7 +66,8 @@ record Forging() implements ByzantineBehaviour {
                 tell(someone(), new Vote(subject, victim, signature(subject, victim)));
                 return;
             }
-            int signers = chance.nextInt(3) == 0 ? committee.quorum() : committee.quorum() - 1;
+            int enough = committee.validators().sufficientCount();
+            int signers = chance.nextInt(3) == 0 ? enough : enough - 1;
             List<Vote> votes = new ArrayList<>();
             int skipped = chance.nextInt(committee.size());
             for (int i = 0; i < committee.size() && votes.size() < signers; i++) {

@@ -190,7 +190,7 @@ class MiniClusterTest {
 
     private static void disturb(MiniCluster cluster, Random random) {
         int size = cluster.size();
-        int faulty = cluster.validators().maxFaulty();
+        int faulty = cluster.validators().toleratedCount();
         switch (random.nextInt(5)) {
             case 0 -> cluster.network(random.nextDouble() * 0.3, random.nextDouble() * 0.3, 100, 20_000);
             case 1 -> cluster.network(0, 0, 100, 1 + random.nextInt(1_500_000));

@@ -13,35 +13,38 @@ final class EngineMutants {
                     "a quorum one too small",
                     new Edit(
                             CORE + "model/ValidatorSet.java",
-                            "return size() - maxFaulty();",
-                            "return size() - maxFaulty() - 1;")),
+                            "return totalPower() - maxFaulty();",
+                            "return totalPower() - maxFaulty() - 1;")),
             Mutant.of(
                     "a quorum of f + 1",
                     new Edit(
                             CORE + "model/ValidatorSet.java",
-                            "return size() - maxFaulty();",
+                            "return totalPower() - maxFaulty();",
                             "return maxFaulty() + 1;")),
             Mutant.of(
                     "a quorum of all",
-                    new Edit(CORE + "model/ValidatorSet.java", "return size() - maxFaulty();", "return size();")),
+                    new Edit(
+                            CORE + "model/ValidatorSet.java",
+                            "return totalPower() - maxFaulty();",
+                            "return totalPower();")),
             Mutant.of(
                     "f + 1 votes make a finalization",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "tally.count(subject) >= core.committee().quorum()",
-                            "tally.count(subject) >= (subject.kind() == VoteKind.FINALIZE ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
+                            "tally.power(subject) >= core.committee().quorum()",
+                            "tally.power(subject) >= (subject.kind() == VoteKind.FINALIZE ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
             Mutant.of(
                     "f + 1 votes make a notarization",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "tally.count(subject) >= core.committee().quorum()",
-                            "tally.count(subject) >= (subject.kind() == VoteKind.NOTARIZE ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
+                            "tally.power(subject) >= core.committee().quorum()",
+                            "tally.power(subject) >= (subject.kind() == VoteKind.NOTARIZE ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
             Mutant.of(
                     "f + 1 votes make a nullification",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "tally.count(subject) >= core.committee().quorum()",
-                            "tally.count(subject) >= (subject.kind() == VoteKind.NULLIFY ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
+                            "tally.power(subject) >= core.committee().quorum()",
+                            "tally.power(subject) >= (subject.kind() == VoteKind.NULLIFY ? core.committee().maxFaulty() + 1 : core.committee().quorum())")),
             Mutant.of(
                     "duplicate votes counted",
                     new Edit(
@@ -53,12 +56,12 @@ final class EngineMutants {
                     "certificates of too few votes accepted",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "if (certificate.votes().size() < quorum) { return; }",
+                            "if (!certificate.hasQuorum(core.committee().validators())) { return; }",
                             ""),
                     new Edit(
                             BFT + "BftMessageValidator.java",
                             "if (lacking <= 0) {",
-                            "if (lacking > fresh.size()) { tally.certify(certificate); core.views().certified(certificate.subject()); return; } if (lacking <= 0) {")),
+                            "if (!certificate.hasQuorum(committee.validators())) { tally.certify(certificate); core.views().certified(certificate.subject()); return; } if (lacking <= 0) {")),
             Mutant.of(
                     "signatures of votes not checked",
                     new Edit(
@@ -151,7 +154,7 @@ final class EngineMutants {
                             "if (true) {")),
             Mutant.of(
                     "one leader for all views",
-                    new Edit(BFT + "Committee.java", "return (int) (view % validators.size());", "return 0;")),
+                    new Edit(BFT + "Committee.java", "return leaders.leader(view);", "return 0;")),
             Mutant.of(
                     "nothing sent again",
                     new Edit(BFT + "Resender.java", "resend(); delay = Math.min", "delay = Math.min")),

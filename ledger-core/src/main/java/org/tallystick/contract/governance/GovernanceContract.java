@@ -86,7 +86,7 @@ public final class GovernanceContract extends RecordContract {
     /** For a keeper: the proposals that wait only for {@link Execute}, in a block of this time and height. */
     public record Due(Instant now, long height) implements Query<List<Execute>> {}
 
-    /** The governors, the last change and the open proposals. */
+    /** The governors, the last change and the open proposals. Its configurations lack the voting powers. */
     public record Status() implements Query<GovernanceStatus> {}
 
     /** A proposal was made. */
@@ -238,7 +238,7 @@ public final class GovernanceContract extends RecordContract {
                         .filter(open -> isDecided(open, state, due.height(), due.now()))
                         .map(open -> new Execute(open.proposer(), open.id()))
                         .toList());
-        query(Status.class, (status, state) -> GovernanceState.status(state));
+        query(Status.class, (status, state) -> GovernanceState.storedStatus(state));
     }
 
     private static void requireProposal(CallContext context) throws ContractRevert {
@@ -250,14 +250,24 @@ public final class GovernanceContract extends RecordContract {
     /** All changes of one proposal lead to the same next epoch. */
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
-        long epoch = GovernanceState.inForce(context, context.height()).epoch() + 1;
-        LedgerConfig previous = decided.get(context).orElseThrow();
+        long epoch = GovernanceState.storedInForce(context, context.height()).epoch() + 1;
+        LedgerConfig previous = decidedWithPowers(context);
         LedgerConfig next = applyOrRevert(previous, () -> List.of(change));
         if (!next.parameters().timeZone().equals(previous.parameters().timeZone())) {
             timeZone.set(context, next.parameters().timeZone());
         }
-        ValidatorSet validators = new ValidatorSet(epoch, next.validators().validators());
-        decided.set(context, new LedgerConfig(validators, next.parameters(), next.governance()));
+        ValidatorSet set = next.validators();
+        next = next.with(new ValidatorSet(epoch, set.validators(), set.powers()));
+        decided.set(context, StoredPowers.strip(next));
+        StoredPowers.row(((SystemContext) context).config(), next).ifPresent(row -> context.put(StoredPowers.KEY, row));
+    }
+
+    /** No change brings powers to a set without them, so such a ledger's calls do not pay for reading them. */
+    private LedgerConfig decidedWithPowers(CallContext context) {
+        LedgerConfig stored = decided.get(context).orElseThrow();
+        return ((SystemContext) context).config().validators().hasPowers()
+                ? StoredPowers.restore(stored, context)
+                : stored;
     }
 
     /** Nothing can be decided between a decision and its boundary. */
@@ -282,7 +292,8 @@ public final class GovernanceContract extends RecordContract {
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
-        applyOrRevert(GovernanceState.inForce(context, context.height()), proposal::changes); // only to check them
+        applyOrRevert(
+                GovernanceState.storedInForce(context, context.height()), proposal::changes); // only to check them
         drop(context, context.sender());
         OpenProposal open = new OpenProposal(
                 context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
@@ -344,7 +355,7 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private static boolean isProposed(Candidate candidate, CallContext context) {
-        LedgerConfig inForce = GovernanceState.inForce(context, context.height());
+        LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
         return GovernanceState.proposals(context).stream()
                 .map(OpenProposal::proposal)
                 .filter(proposal -> isAlive(proposal, context))
@@ -382,7 +393,7 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private static boolean isAlive(Proposal proposal, CallContext context) {
-        long epoch = GovernanceState.inForce(context, context.height()).epoch();
+        long epoch = GovernanceState.storedInForce(context, context.height()).epoch();
         return proposal.isAlive(epoch, context.timestamp());
     }
 
@@ -414,7 +425,7 @@ public final class GovernanceContract extends RecordContract {
     /** Whether a proposal can run in a block of this height and time. */
     private boolean isDecided(OpenProposal open, StateReader state, long height, Instant time) {
         Proposal proposal = open.proposal();
-        LedgerConfig inForce = GovernanceState.inForce(state, height);
+        LedgerConfig inForce = GovernanceState.storedInForce(state, height);
         boolean isDelayOver =
                 open.runsFrom().isPresent() && !time.isBefore(open.runsFrom().get());
         return proposal.isAlive(inForce.epoch(), time)
@@ -438,15 +449,15 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
-        LedgerConfig inForce = GovernanceState.inForce(context, context.height());
+        LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
         ((SystemContext) context).callAll(open.proposal().calls(), open.approvals());
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
-        LedgerConfig next = decided.get(context).orElseThrow();
+        LedgerConfig next = decidedWithPowers(context);
         if (next.epoch() != inForce.epoch()) { // one of the calls was a Change
             replaceGovernors(next.governance().orElseThrow(), context);
             before.set(context, inForce);
-            scheduled.set(context, new ScheduledChange(context.height() + 1, next));
+            scheduled.set(context, new ScheduledChange(context.height() + 1, StoredPowers.strip(next)));
             context.emit(new Scheduled(context.height() + 1, ConfigCodec.hash(next)));
         }
     }

@@ -22,6 +22,9 @@ public final class GovernanceState {
     /** The key of the last change that was decided. */
     public static final Bytes SCHEDULED = TABLES.scheduled.stateKey();
 
+    /** The key of the voting powers of the configurations. */
+    public static final Bytes POWERS = StoredPowers.KEY;
+
     /** The first byte of every key in the table of open proposals. */
     private static final int PROPOSALS_TABLE =
             TABLES.proposals.stateKey(GovernanceContract.ACCOUNT).get(0);
@@ -39,21 +42,27 @@ public final class GovernanceState {
         state.put(
                 TABLES.governors.stateKey(),
                 TABLES.governors.encode(config.governance().orElseThrow()));
-        state.put(TABLES.before.stateKey(), TABLES.before.encode(config));
-        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(config));
+        state.put(TABLES.before.stateKey(), TABLES.before.encode(StoredPowers.strip(config)));
+        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(StoredPowers.strip(config)));
+        StoredPowers.row(config, config).ifPresent(row -> state.put(POWERS, row));
         return state;
     }
 
-    /** What a recovery or a new protocol changes in the state. */
+    /**
+     * What a change that no proposal makes writes to the state. If it replaces another change of the same epoch and has no
+     * {@link #POWERS}, the caller removes that key.
+     */
     public static Map<Bytes, Bytes> of(LedgerConfig before, ScheduledChange change) {
         Map<Bytes, Bytes> state = new TreeMap<>();
         state.put(
                 TABLES.governors.stateKey(),
                 TABLES.governors.encode(change.config().governance().orElseThrow()));
-        state.put(TABLES.before.stateKey(), TABLES.before.encode(before));
-        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(change.config()));
+        state.put(TABLES.before.stateKey(), TABLES.before.encode(StoredPowers.strip(before)));
+        LedgerConfig next = StoredPowers.strip(change.config());
+        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(next));
+        StoredPowers.row(before, change.config()).ifPresent(row -> state.put(POWERS, row));
         state.putAll(ofTimeZone(change.config().parameters().timeZone()));
-        state.put(SCHEDULED, TABLES.scheduled.encode(change));
+        state.put(SCHEDULED, TABLES.scheduled.encode(new ScheduledChange(change.boundary(), next)));
         return state;
     }
 
@@ -77,7 +86,12 @@ public final class GovernanceState {
 
     /** The configuration that was decided last; empty for a ledger without governors. */
     public static Optional<LedgerConfig> decided(StateReader state) {
-        return TABLES.decided.get(state);
+        return decided(state, state);
+    }
+
+    /** The same for a call that pays for its reads: the powers are read from the same state, free of charge. */
+    public static Optional<LedgerConfig> decided(StateReader metered, StateReader free) {
+        return TABLES.decided.get(metered).map(config -> StoredPowers.restore(config, free));
     }
 
     /** The governors of the configuration that was decided last. */
@@ -87,12 +101,20 @@ public final class GovernanceState {
 
     /** The last change that was decided, in the future or in the past. */
     public static Optional<ScheduledChange> scheduled(StateReader state) {
-        return TABLES.scheduled.get(state);
+        return TABLES.scheduled
+                .get(state)
+                .map(change -> new ScheduledChange(change.boundary(), StoredPowers.restore(change.config(), state)));
     }
 
     /** The configuration in force at a height, by the state after the block before. */
     public static LedgerConfig inForce(StateReader state, long height) {
-        return scheduled(state)
+        return StoredPowers.restore(storedInForce(state, height), state);
+    }
+
+    /** The same without voting powers, for the contract, whose calls pay for every read. */
+    static LedgerConfig storedInForce(StateReader state, long height) {
+        return TABLES.scheduled
+                .get(state)
                 .filter(change -> change.boundary() < height)
                 .map(ScheduledChange::config)
                 .orElseGet(() -> TABLES.before.get(state).orElseThrow());
@@ -109,7 +131,16 @@ public final class GovernanceState {
 
     /** The governors, the last change and the open proposals together. */
     public static GovernanceStatus status(StateReader state) {
+        LedgerConfig before = StoredPowers.restore(TABLES.before.get(state).orElseThrow(), state);
+        return new GovernanceStatus(governance(state), before, scheduled(state), proposals(state));
+    }
+
+    /** The same without voting powers, as the answer to a query has it. */
+    static GovernanceStatus storedStatus(StateReader state) {
         return new GovernanceStatus(
-                governance(state), TABLES.before.get(state).orElseThrow(), scheduled(state), proposals(state));
+                governance(state),
+                TABLES.before.get(state).orElseThrow(),
+                TABLES.scheduled.get(state),
+                proposals(state));
     }
 }

@@ -28,12 +28,12 @@ public record MembershipPreview(
      * The fault tolerance of a validator set.
      *
      * @param validators how many there are
-     * @param faulty how many of them may be faulty, in any way
-     * @param quorum how many must agree
+     * @param faulty how many of them may be faulty, in any way, even if they are the most powerful
+     * @param quorum how many make a quorum, even if they are the least powerful
      */
     public record Tolerance(int validators, int faulty, int quorum) {
         static Tolerance of(ValidatorSet set) {
-            return new Tolerance(set.size(), set.maxFaulty(), set.quorum());
+            return new Tolerance(set.size(), set.toleratedCount(), set.sufficientCount());
         }
     }
 
@@ -88,7 +88,8 @@ public record MembershipPreview(
             warnings.add(new Warning.ToleratesNone(after.validators()));
         }
         int staying = after.validators() - newcomers.size();
-        if (staying < after.quorum() && !newcomers.isEmpty()) {
+        ValidatorSet next = config.validators();
+        if (next.powerOf(i -> !newcomers.contains(next.get(i))) < next.quorum()) {
             warnings.add(new Warning.DependsOnNewcomers(staying, after.quorum()));
         }
         return new MembershipPreview(config, before, after, newcomers, warnings);

@@ -125,9 +125,9 @@ public final class MembersContract extends QuotaRecords {
 
     /** Reverts with {@link QuorumLost} unless enough of some validators' nodes are admitted. */
     public record RequireQuorum(@MaxItems(400) List<NodeId> nodes, int quorum) implements Query<Void> {
-        /** For a set of validators. */
+        /** For a set of validators; with voting powers, for as many as make a quorum whichever they are. */
         public RequireQuorum(ValidatorSet validators) {
-            this(validators.validators().stream().map(Validator::node).toList(), validators.quorum());
+            this(validators.validators().stream().map(Validator::node).toList(), validators.sufficientCount());
         }
     }
 
@@ -430,8 +430,8 @@ public final class MembersContract extends QuotaRecords {
 
     /** Stores a directory with fewer nodes, if both the present and the coming validators keep a quorum. */
     private void shrink(SystemContext context, Directory next) throws ContractRevert {
-        requireQuorum(next, new RequireQuorum(context.config().validators()));
-        requireQuorum(next, new RequireQuorum(context.decidedConfig().validators()));
+        MembersState.requireQuorum(next, context.config().validators());
+        MembersState.requireQuorum(next, context.decidedConfig().validators());
         List<NodeId> removed = new ArrayList<>(MembersState.directory(context).nodes());
         removed.removeAll(next.nodes());
         for (Validator validator : context.decidedConfig().validators().validators()) {

@@ -2,7 +2,11 @@ package org.tallystick.contract.members;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
@@ -96,6 +100,16 @@ public final class MembersState {
 
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */
     public static void requireQuorum(StateReader state, ValidatorSet validators) throws ContractRevert {
-        TABLES.answer(new MembersContract.RequireQuorum(validators), state);
+        requireQuorum(directory(state), validators);
+    }
+
+    static void requireQuorum(Directory all, ValidatorSet validators) throws ContractRevert {
+        Set<NodeId> nodes = new TreeSet<>(all.nodes());
+        IntPredicate isAdmitted = index -> nodes.contains(validators.get(index).node());
+        if (validators.powerOf(isAdmitted) < validators.quorum()) {
+            int admitted = (int)
+                    IntStream.range(0, validators.size()).filter(isAdmitted).count();
+            throw new ContractRevert(new MembersContract.QuorumLost(admitted, validators.sufficientCount()));
+        }
     }
 }

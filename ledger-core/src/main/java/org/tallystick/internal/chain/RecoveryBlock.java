@@ -23,6 +23,7 @@ import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -112,6 +113,10 @@ public final class RecoveryBlock {
                 changes,
                 GovernanceContract.ID,
                 GovernanceState.of(parent.epochInfo().config(), change));
+        HashedKey powers = HashedKey.of(StateKey.of(GovernanceContract.ID, GovernanceState.POWERS));
+        if (parent.get(powers) != null) { // perhaps those of a change that the recovery replaces
+            changes.putIfAbsent(powers, Optional.empty());
+        }
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 Map.copyOf(changes),

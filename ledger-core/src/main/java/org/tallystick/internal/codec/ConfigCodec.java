@@ -1,5 +1,6 @@
 package org.tallystick.internal.codec;
 
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -20,6 +21,9 @@ public final class ConfigCodec {
 
     /** Of parameters that end with a time zone other than UTC. */
     private static final int ZONED = 2;
+
+    /** Of a validator set that ends with voting powers, which are not all 1. */
+    private static final int WEIGHTED = 2;
 
     private static final int MAX_NAME = 64;
     private static final Bytes HASH_TAG = Bytes.utf8("tallystick/conf ");
@@ -64,9 +68,13 @@ public final class ConfigCodec {
     }
 
     public static void write(ValidatorSet validators, CanonicalWriter out) {
-        out.u8(VERSION).u64(validators.epoch()).u16(validators.size());
+        boolean isWeighted = validators.hasPowers();
+        out.u8(isWeighted ? WEIGHTED : VERSION).u64(validators.epoch()).u16(validators.size());
         for (Validator validator : validators.validators()) {
             write(validator, out);
+        }
+        if (isWeighted) {
+            validators.powers().forEach(out::u64);
         }
     }
 
@@ -108,14 +116,29 @@ public final class ConfigCodec {
     }
 
     public static ValidatorSet readValidators(CanonicalReader in) throws MalformedException {
-        requireVersion(in.u8("version of the validator set"), "validator set");
+        int version = in.u8("version of the validator set");
+        if (version != WEIGHTED) {
+            requireVersion(version, "validator set");
+        }
         long epoch = in.u64("epoch");
         int count = in.u16("number of validators");
         if (count > ValidatorSet.MAX_SIZE) {
             throw new MalformedException(count + " validators; at most " + ValidatorSet.MAX_SIZE);
         }
-        return in.part(
-                "validator set", reader -> new ValidatorSet(epoch, reader.list(count, ConfigCodec::readValidator)));
+        return in.part("validator set", reader -> {
+            List<Validator> validators = reader.list(count, ConfigCodec::readValidator);
+            return version == WEIGHTED ? readPowers(reader, epoch, validators) : new ValidatorSet(epoch, validators);
+        });
+    }
+
+    private static ValidatorSet readPowers(CanonicalReader in, long epoch, List<Validator> validators)
+            throws MalformedException {
+        ValidatorSet set =
+                new ValidatorSet(epoch, validators, in.list(validators.size(), reader -> reader.u64("voting power")));
+        if (!set.hasPowers()) { // it would have two encodings
+            throw new MalformedException("a validator set in which every power is 1 has the version " + VERSION);
+        }
+        return set;
     }
 
     /** Reads parameters from something larger. */

@@ -72,6 +72,7 @@ public final class GenesisJson {
             "max_view_timeout_ms",
             "heartbeat_ms");
     private static final String SETTINGS = "engine_settings";
+    private static final String POWER = "power";
     private static final String TIME_ZONE = "time_zone";
 
     private GenesisJson() {}
@@ -161,12 +162,15 @@ public final class GenesisJson {
 
     private static ValidatorSet validators(JsonNode list) throws MalformedException {
         List<Validator> validators = new ArrayList<>();
+        List<Long> powers = new ArrayList<>();
         for (JsonNode item : list.list(ValidatorSet.MAX_SIZE)) {
-            Map<String, JsonNode> in = item.object(VALIDATOR);
+            JsonNode power = item.members().get(POWER); // optional
+            Map<String, JsonNode> in = item.object(power == null ? VALIDATOR : with(VALIDATOR, POWER));
+            powers.add(power == null ? 1 : power.number(1, ValidatorSet.MAX_POWER));
             validators.add(item.make(
                     () -> new Validator(in.get("name").text(), key(in.get("key")), new NodeId(key(in.get("node"))))));
         }
-        return list.make(() -> new ValidatorSet(0, validators));
+        return list.make(() -> new ValidatorSet(0, validators, powers));
     }
 
     private static Parameters parameters(JsonNode object) throws MalformedException {

@@ -2,6 +2,7 @@ package org.tallystick.internal.codec;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
 
 /** Writes the JSON form of a genesis. */
 final class GenesisPrinter {
@@ -21,12 +24,7 @@ final class GenesisPrinter {
                 "network", genesis.network(),
                 "timestamp_ms", genesis.timestamp(),
                 "engine", genesis.engine());
-        all.put(
-                "validators",
-                genesis.validators().validators().stream()
-                        .map(validator ->
-                                object("name", validator.name(), "key", validator.key(), "node", validator.node()))
-                        .toList());
+        all.put("validators", validators(genesis.validators()));
         all.put("open_network", genesis.openNetwork());
         all.put("nodes", genesis.nodes());
         all.put("parameters", parameters(genesis.parameters()));
@@ -51,6 +49,19 @@ final class GenesisPrinter {
                     "a genesis text has at most " + GenesisJson.MAX_BYTES + " bytes, and this one would have " + size);
         }
         return text;
+    }
+
+    private static Object validators(ValidatorSet set) {
+        boolean hasPowers = set.hasPowers();
+        List<Map<String, Object>> entries = new ArrayList<>();
+        for (int i = 0; i < set.size(); i++) {
+            Validator validator = set.get(i);
+            entries.add(object("name", validator.name(), "key", validator.key(), "node", validator.node()));
+            if (hasPowers) {
+                entries.get(i).put("power", set.power(i));
+            }
+        }
+        return entries;
     }
 
     private static Object governance(Governance governance) {

@@ -32,13 +32,17 @@ public final class ConfigChanges {
             return config;
         }
         List<Validator> validators = new ArrayList<>(config.validators().validators());
+        List<Long> powers = new ArrayList<>(config.validators().powers()); // a replacement takes over the power
         Parameters parameters = config.parameters();
         Governance governance = governance(config);
         for (Change change : changes) {
             if (change instanceof AddValidator add) {
                 validators.add(add.validator());
+                powers.add(1L);
             } else if (change instanceof RemoveValidator remove) {
-                validators.remove(indexOf(validators, remove.key()));
+                int index = indexOf(validators, remove.key());
+                validators.remove(index);
+                powers.remove(index);
             } else if (change instanceof ReplaceValidator replace) {
                 validators.set(indexOf(validators, replace.key()), replace.by());
             } else if (change instanceof SetParameters set) {
@@ -55,7 +59,7 @@ public final class ConfigChanges {
             throw new IllegalArgumentException(
                     "the protocol stays " + config.parameters().protocol() + "; a Release raises it");
         }
-        LedgerConfig next = config.next(validators).with(parameters).with(governance);
+        LedgerConfig next = config.next(validators, powers).with(parameters).with(governance);
         requireGovernable(next);
         return next;
     }

@@ -21,6 +21,7 @@ import org.tallystick.contract.Membership;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -273,7 +274,8 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public LedgerConfig decidedConfig() {
-        return GovernanceState.decided(reader(GovernanceContract.ID)).orElse(config());
+        StateReader free = new ContractStateReader(contracts, GovernanceContract.ID, this::read);
+        return GovernanceState.decided(reader(GovernanceContract.ID), free).orElse(config());
     }
 
     @Override

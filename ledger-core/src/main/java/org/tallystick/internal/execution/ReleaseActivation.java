@@ -76,10 +76,9 @@ final class ReleaseActivation {
         RegistryContract.Progress progress = RegistryState.progress(block.of(RegistryContract.ID), release.name());
         List<NodeId> admitted =
                 MembersState.directory(block.of(MembersContract.ID)).nodes(); // none without members
-        long carriers = validators.validators().stream()
-                .filter(validator -> progress.carriers().contains(validator.key()))
-                .filter(validator -> admitted.isEmpty() || admitted.contains(validator.node()))
-                .count();
+        long carriers = validators.powerOf(i -> progress.carriers()
+                        .contains(validators.get(i).key())
+                && (admitted.isEmpty() || admitted.contains(validators.get(i).node())));
         return carriers >= validators.quorum();
     }
 

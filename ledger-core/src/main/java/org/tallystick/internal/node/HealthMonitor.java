@@ -129,7 +129,26 @@ record HealthMonitor(
         BlockState head = chain.head();
         ValidatorSet validators = head.epochInfo().config().validators();
         BitSet present = syncer.presence().upTo(head.height()).present(validators, self, votes());
-        return present.cardinality() >= engine.requiredOnline(validators);
+        return present.cardinality() >= needed(validators, present);
+    }
+
+    /** How many validators progress needs; with voting powers, those present and the fewest that complete a quorum. */
+    private int needed(ValidatorSet validators, BitSet present) {
+        if (!validators.hasPowers()) {
+            return engine.requiredOnline(validators);
+        }
+        long[] absent = IntStream.range(0, validators.size())
+                .filter(i -> !present.get(i))
+                .mapToLong(validators::power)
+                .sorted()
+                .toArray();
+        long lacking = validators.quorum() - validators.powerOf(present::get);
+        int further = 0;
+        while (lacking > 0) {
+            further++;
+            lacking -= absent[absent.length - further];
+        }
+        return present.cardinality() + further;
     }
 
     private Health progress() {
@@ -154,13 +173,13 @@ record HealthMonitor(
 
     private Health inStep(EngineStatus status, LedgerConfig config) {
         ValidatorSet validators = config.validators();
-        boolean alone = validators.size() == 1 && validators.indexOf(self).isPresent();
+        boolean alone = validators.powerOf(i -> validators.get(i).node().equals(self)) >= validators.quorum();
         if (peerNetwork.peers().isEmpty() && !alone) {
             return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));
-        int needed = engine.requiredOnline(validators);
+        int needed = needed(validators, present);
         boolean suspended = status.role() == Role.LOST_JOURNAL || status.role() == Role.CONFIRMING;
         boolean onlySelfMissing = suspended && missing.size() == 1;
         long height = chain.head().height();

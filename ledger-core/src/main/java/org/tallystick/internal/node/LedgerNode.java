@@ -174,11 +174,13 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public Checkpoint checkpoint() {
         BlockState head = node().chain().head();
+        Instant time = Instant.ofEpochMilli(head.header().timestamp());
         return new Checkpoint(
                 head.header().chainId(),
                 head.height(),
                 head.hash(),
-                head.epochInfo().config());
+                head.epochInfo().config(),
+                genesis().trustingPeriod().map(period -> new Checkpoint.Trust(time, period)));
     }
 
     @Override

@@ -102,20 +102,26 @@ final class PeerHeights {
      * anything.
      */
     long credible(ValidatorSet validators) {
-        List<Long> heights = new ArrayList<>();
-        claims.forEach((peer, claim) -> {
-            if (validators.indexOf(peer).isPresent()) {
-                heights.add(claim.stands);
-            }
-        });
+        List<Stand> heights = new ArrayList<>();
+        claims.forEach((peer, claim) ->
+                validators.indexOf(peer).ifPresent(i -> heights.add(new Stand(claim.stands, validators.power(i)))));
         return beyondLies(heights, validators);
     }
 
+    /** The height that a validator claims, with its voting power. */
+    private record Stand(long height, long power) {}
+
     /** The greatest height of some validators, less those that may all be lies; 0 when there are no others. */
-    private static long beyondLies(List<Long> heights, ValidatorSet validators) {
-        heights.sort(Comparator.reverseOrder());
-        int third = validators.size() / 3; // of one more than these, at least one is honest
-        return heights.size() > third ? heights.get(third) : 0;
+    private static long beyondLies(List<Stand> heights, ValidatorSet validators) {
+        heights.sort(Comparator.comparingLong(Stand::height).reversed());
+        long mayLie = validators.totalPower() / 3; // with more power than this, at least one is honest
+        for (Stand stand : heights) {
+            mayLie -= stand.power();
+            if (mayLie < 0) {
+                return stand.height();
+            }
+        }
+        return 0;
     }
 
     void delivered(NodeId peer) {
@@ -141,18 +147,20 @@ final class PeerHeights {
 
     /**
      * The height of peers when all of them have pruned the block at a height; 0 when a peer may have it, or when no more
-     * than a third of some validators say that they have removed it, as those may all lie.
+     * than a third of the voting power says that it has removed it, as that may be a lie.
      */
     long standsWithout(long height, ValidatorSet validators) {
-        List<Long> heights = new ArrayList<>();
+        List<Stand> heights = new ArrayList<>();
         for (Map.Entry<NodeId, Claim> entry : claims.entrySet()) {
             Claim claim = entry.getValue();
             boolean mayAnswer = !claim.passedOver || claim.failures < FAILURES_IN_GOOD_FAITH;
             if (claim.height >= height && claim.removed < height && mayAnswer) {
                 return 0;
             }
-            if (claim.removed >= height && validators.indexOf(entry.getKey()).isPresent()) {
-                heights.add(claim.stands);
+            if (claim.removed >= height) {
+                validators
+                        .indexOf(entry.getKey())
+                        .ifPresent(i -> heights.add(new Stand(claim.stands, validators.power(i))));
             }
         }
         return beyondLies(heights, validators);

@@ -94,8 +94,8 @@ public final class Presence {
     }
 
     /**
-     * The validators that take part, by index: those that this node hears, and where it has no connection, those that more
-     * of the others hear than may all lie, or all others when this node hears so few. One that hears no validator, as it
+     * The validators that take part, by index: those that this node hears, and where it has no connection, those that others
+     * hear who have more power than may lie, or all others when this node hears so few. One that hears no validator, as it
      * reaches only observers, goes by those.
      */
     public BitSet present(ValidatorSet validators, NodeId self, boolean votes) {
@@ -106,14 +106,22 @@ public final class Presence {
                         .filter(peer -> validators.indexOf(peer).isEmpty())
                 : heard.stream().mapToObj(by -> validators.get(by).node());
         List<NodeId> witnesses = others.toList();
-        int enough = Math.max(1, Math.min(validators.maxFaulty() + 1, witnesses.size()));
+        long all = weight(witnesses.stream(), validators);
+        long enough = Math.max(1, Math.min(validators.maxFaulty() + 1, all));
         for (int i = 0; i < validators.size(); i++) {
             int other = i;
             if (!lastHeard.containsKey(validators.get(i).node())
-                    && witnesses.stream().filter(by -> says(by, other)).count() >= enough) {
+                    && weight(witnesses.stream().filter(by -> says(by, other)), validators) >= enough) {
                 present.set(i);
             }
         }
         return present;
+    }
+
+    /** The power of some peers; an observer counts as 1. */
+    private static long weight(Stream<NodeId> peers, ValidatorSet validators) {
+        return peers.mapToInt(peer -> validators.indexOf(peer).orElse(-1))
+                .mapToLong(index -> index < 0 ? 1 : validators.power(index))
+                .sum();
     }
 }

@@ -20,9 +20,12 @@ public interface ConsensusEngine {
      */
     default void require(ValidatorSet validators, Parameters parameters) {}
 
-    /** The number of voting validators that must be online for progress; used for health. */
+    /**
+     * The number of voting validators that suffice for progress, whichever they are; used for health. Where validators
+     * {@linkplain ValidatorSet#hasPowers have powers}, fewer suffice if they hold a {@linkplain ValidatorSet#quorum quorum}.
+     */
     default int requiredOnline(ValidatorSet validators) {
-        return validators.quorum();
+        return validators.sufficientCount();
     }
 
     /**

@@ -183,7 +183,7 @@ final class FoundingCommands {
                 .flatMap(contract -> contract.code().stream())
                 .map(version -> "Code:       " + CodeCommands.line(version) + "\n")
                 .collect(Collectors.joining());
-        return "Validators: " + validators + "; " + genesis.validators().maxFaulty() + " may fail\n"
+        return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
                 + "Time zone:  " + genesis.parameters().timeZone() + "\n"
                 + "Contracts:  " + contracts + "\n" + code;

@@ -23,6 +23,7 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.ErasureReceipts;
@@ -247,13 +248,16 @@ final class ProofReport {
     }
 
     private void attestation() {
-        int all = verified.checkpoint().config().validators().size();
-        int needed = verified.checkpoint().config().validators().quorum();
+        ValidatorSet set = verified.checkpoint().config().validators();
+        long power = set.powerOf(i -> verified.attestors().contains(set.get(i)));
+        String needed = set.hasPowers()
+                ? "with a power of " + power + " of " + set.totalPower() + "; " + set.quorum() + " is needed"
+                : set.quorum() + " are needed";
         if (verified.attestors().isEmpty()) {
             lines.add("Attested by the rule of the engine " + genesis.engine() + ", whose proofs name no validators.");
         } else {
-            lines.add("Attested by " + verified.attestors().size() + " of " + all + " validators ("
-                    + needed + " are needed): "
+            lines.add("Attested by " + verified.attestors().size() + " of " + set.size() + " validators ("
+                    + needed + "): "
                     + verified.attestors().stream()
                             .map(validator -> SafeText.quote(validator.name()))
                             .collect(Collectors.joining(", "))

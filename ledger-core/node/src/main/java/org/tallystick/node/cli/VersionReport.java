@@ -28,7 +28,7 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
      * A release that is not in force yet.
      *
      * @param announced the names of the validators that will run it
-     * @param quorum how many must
+     * @param quorum how many must; with voting powers, as many as suffice whichever they are
      */
     record Coming(Release release, List<String> announced, int quorum) {}
 
@@ -54,7 +54,7 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
                 .map(Validator::name)
                 .sorted()
                 .toList();
-        return new Coming(release, announced, validators.quorum());
+        return new Coming(release, announced, validators.sufficientCount());
     }
 
     /** Code with a problem is left out, as no consent would make it run. */

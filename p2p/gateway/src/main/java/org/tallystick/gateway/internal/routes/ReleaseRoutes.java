@@ -94,7 +94,8 @@ public final class ReleaseRoutes {
                 .filter(validator -> carriers.contains(validator.key()))
                 .map(Validator::name)
                 .toList();
-        return new ComingVersion(release.version(), release.code(), release.height(), announcedBy, validators.quorum());
+        return new ComingVersion(
+                release.version(), release.code(), release.height(), announcedBy, validators.sufficientCount());
     }
 
     private static Stream<Health.MissingVersion> missingVersions(Health health) {

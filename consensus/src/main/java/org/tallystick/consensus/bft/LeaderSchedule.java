@@ -1,0 +1,58 @@
+package org.tallystick.consensus.bft;
+
+import java.util.Arrays;
+import org.tallystick.model.ValidatorSet;
+
+/**
+ * The leader of each view of an epoch (rule: Leaders). With equal powers the validators take turns. Otherwise each has an arc of
+ * a circle as long as its power, and every view moves a point on by the golden ratio of the circle. Any run of views then lies
+ * almost evenly on it, so turns follow power closely and faulty validators cannot lead for long. Immutable.
+ */
+final class LeaderSchedule {
+    /** 2⁶⁴ divided by the golden ratio. */
+    private static final long VIEW_STEP = 0x9E3779B97F4A7C15L;
+
+    /** 2⁶⁴ (√2 − 1), made odd. Views begin again in each epoch; this keeps short epochs from having the same leaders. */
+    private static final long EPOCH_STEP = 0x6A09E667F3BCC909L;
+
+    /** How many views {@link #ledAfter} looks back. */
+    private static final int MAX_LOOK_BACK = 4 * ValidatorSet.MAX_SIZE;
+
+    private final long[] arcEnds;
+    private final long origin;
+    private final boolean rotates;
+
+    LeaderSchedule(ValidatorSet validators) {
+        arcEnds = validators.powers().stream().mapToLong(Long::longValue).toArray();
+        rotates = Arrays.stream(arcEnds).allMatch(power -> power == validators.power(0));
+        for (int i = 1; i < arcEnds.length; i++) {
+            arcEnds[i] += arcEnds[i - 1];
+        }
+        origin = validators.epoch() * EPOCH_STEP;
+    }
+
+    /** The index of the validator that leads a view. */
+    int leader(long view) {
+        if (rotates) {
+            return (int) (view % arcEnds.length);
+        }
+        long fraction = (origin + view * VIEW_STEP) >>> 1; // of the circle, in 63 bits; the overflow is whole turns
+        long point = Math.multiplyHigh(fraction, 2 * arcEnds[arcEnds.length - 1]);
+        int found = Arrays.binarySearch(arcEnds, point);
+        return found >= 0 ? found + 1 : -found - 1;
+    }
+
+    /** Whether the leader of a view also led one between an earlier view and it. False if that is too long ago. */
+    boolean ledAfter(long earlier, long view) {
+        if (rotates) {
+            return earlier < view - arcEnds.length;
+        }
+        int leader = leader(view);
+        for (long between = view - 1; between > Math.max(earlier, view - MAX_LOOK_BACK); between--) {
+            if (leader(between) == leader) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
