@@ -1,6 +1,5 @@
 package org.tallystick.gateway;
 
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.Ledger;
@@ -20,11 +20,10 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.WebOrigins;
-import org.tallystick.gateway.internal.http.GatewayCertificate;
-import org.tallystick.gateway.internal.http.GatewayServer;
 import org.tallystick.gateway.internal.http.GatewaySettings;
-import org.tallystick.gateway.internal.http.TrustedProxies;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.gateway.internal.http.LedgerAddresses;
+import org.tallystick.gateway.internal.http.PrivatePort;
+import org.tallystick.gateway.internal.http.RunningGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -36,6 +35,8 @@ import org.tallystick.model.LedgerException;
  * and for those with the role {@link #ROLE} or a {@link #readerRole}. Lists come from the node's {@link Projection}. If the
  * node has the service {@code Relay}, the polls are public too, under {@code /relay/}.
  *
+ * <p>It has a port of its own, or is {@linkplain #on one of many on a shared port}.
+ *
  * <p>A gateway can be started once. After that the methods that configure it throw {@link IllegalStateException}, and the others
  * may be called on any thread.
  */
@@ -43,23 +44,26 @@ public final class HttpGateway implements LedgerService {
     /** The role of readers in the contract {@code access}. Its scope is as in {@link #publicScope}. */
     public static final String ROLE = "reader";
 
-    private final String host;
-    private final int port;
+    // Exactly one of these two is present.
+    private final Optional<HttpPort.Builder> ownPort;
+    private final Optional<HttpPort> sharedPort;
+
+    private final String name;
     private final Set<AccountId> readers = new HashSet<>();
     private final List<LocalReaders.ScopedRole> readerRoles = new ArrayList<>();
     private final Set<AccessScope> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
-    private final List<TrustedProxies.AddressRange> proxies = new ArrayList<>();
-    private Optional<Supplier<SSLContext>> tls = Optional.empty();
-    private volatile Optional<GatewayCertificate> certificate = Optional.empty();
-    private GatewayLimits limits = GatewayLimits.DEFAULT;
     private Optional<WebApplication> application = Optional.empty();
-    private volatile Optional<GatewayServer> server = Optional.empty();
+    private boolean isAnnounced;
+    private volatile Optional<StartedGateway> started = Optional.empty();
 
-    private HttpGateway(String host, int port) {
-        this.host = Objects.requireNonNull(host, "host");
-        this.port = port;
+    private record StartedGateway(RunningGateway server, Hash chainId) {}
+
+    private HttpGateway(Optional<HttpPort.Builder> ownPort, Optional<HttpPort> sharedPort, String name) {
+        this.ownPort = ownPort;
+        this.sharedPort = sharedPort;
+        this.name = name;
     }
 
     /**
@@ -68,16 +72,27 @@ public final class HttpGateway implements LedgerService {
      * @param port 0 for any that is free
      */
     public static HttpGateway listen(String host, int port) {
-        return new HttpGateway(host, port);
+        return new HttpGateway(Optional.of(HttpPort.listen(host, port)), Optional.empty(), "");
+    }
+
+    /**
+     * A gateway on a port that it shares with other ledgers, at {@code /ledgers/NAME/} and at its subdomain. TLS, proxies and limits
+     * are those of the port; the methods that set them here throw {@link IllegalStateException}.
+     *
+     * <p>The ledger is <i>hidden</i> unless it is {@linkplain #announce announced}, or has a public scope, an application or a
+     * relay. Only its members and readers can then tell that it is there. Its health is not public, so they need its chain id in
+     * order to sign in; see {@link #link}.
+     *
+     * @param name 1 to 63 small letters, digits and inner hyphens. The start fails while another gateway on the port has it
+     * @throws IllegalArgumentException for any other name
+     */
+    public static HttpGateway on(HttpPort port, String name) {
+        return new HttpGateway(Optional.empty(), Optional.of(port), LedgerAddresses.checkedName(name));
     }
 
     /** Serves HTTPS with the certificate of a context. Renewing it, and watching its expiry, is then up to the host. */
     public HttpGateway tls(SSLContext context) {
-        Objects.requireNonNull(context, "context");
-        return configure(() -> {
-            tls = Optional.of(() -> context);
-            certificate = Optional.empty();
-        });
+        return configurePort(port -> port.tls(context));
     }
 
     /**
@@ -89,8 +104,7 @@ public final class HttpGateway implements LedgerService {
      * @throws LedgerException when it cannot be opened now
      */
     public HttpGateway tls(Path keyStore, char[] password) {
-        char[] copy = password.clone();
-        return tls(keyStore, () -> copy);
+        return configurePort(port -> port.tls(keyStore, password));
     }
 
     /**
@@ -99,21 +113,23 @@ public final class HttpGateway implements LedgerService {
      * @param password is asked now, and on a thread of the gateway when the file has changed; it may throw
      */
     public HttpGateway tls(Path keyStore, Supplier<char[]> password) {
-        GatewayCertificate opened = GatewayCertificate.open(keyStore, password, SystemRuntime.CLOCK);
-        return configure(() -> {
-            tls = Optional.of(opened);
-            certificate = Optional.of(opened);
-        });
+        return configurePort(port -> port.tls(keyStore, password));
     }
 
     /**
      * Adds an address under which clients reach the gateway, such as {@code https://ledger.example.org}, or with a path prefix
      * {@code https://example.org/ledger}. Requests for other hosts are rejected. A proxy may remove the prefix or leave it.
      *
+     * <p>On a shared port it needs a host that neither the port nor another ledger has, or the start fails. Every client can tell
+     * that the port has this host, and other processes do not forward requests for it.
+     *
      * @throws IllegalArgumentException when it has a query or a user, or a prefix that is a path of the gateway, such as {@code /v1}
      */
     public HttpGateway address(URI value) {
-        return configure(() -> addresses.add(WebOrigins.normalize(value)));
+        return configure(() -> {
+            addresses.add(WebOrigins.normalize(value));
+            ownPort.ifPresent(port -> port.address(value));
+        });
     }
 
     /** Lets the pages of another site call the gateway (CORS). */
@@ -132,7 +148,7 @@ public final class HttpGateway implements LedgerService {
      * @throws IllegalArgumentException for any other text, and for the range of all addresses
      */
     public HttpGateway trustedProxy(String range) {
-        return configure(() -> proxies.add(TrustedProxies.AddressRange.parse(range)));
+        return configurePort(port -> port.trustedProxy(range));
     }
 
     /** Lets an account read everything here, whatever its roles. */
@@ -164,6 +180,11 @@ public final class HttpGateway implements LedgerService {
         return configure(() -> publicScopes.add(parsed));
     }
 
+    /** Makes health, with the chain id, public on a shared port, as it always is on a port of the gateway's own. */
+    public HttpGateway announce() {
+        return configure(() -> isAnnounced = true);
+    }
+
     /** Serves the pages and operations of the host under {@code /app/}. */
     public HttpGateway application(WebApplication value) {
         return configure(() -> application = Optional.of(value));
@@ -171,7 +192,15 @@ public final class HttpGateway implements LedgerService {
 
     /** Replaces {@link GatewayLimits#DEFAULT}. */
     public HttpGateway limits(GatewayLimits value) {
-        return configure(() -> limits = Objects.requireNonNull(value, "limits"));
+        return configurePort(port -> port.limits(value));
+    }
+
+    private HttpGateway configurePort(Consumer<HttpPort.Builder> change) {
+        if (ownPort.isEmpty()) {
+            throw new IllegalStateException(
+                    "TLS, proxies and limits belong to the shared port; set them on HttpPort.Builder");
+        }
+        return configure(() -> change.accept(ownPort.get()));
     }
 
     private HttpGateway configure(Runnable change) {
@@ -181,87 +210,78 @@ public final class HttpGateway implements LedgerService {
     }
 
     private void requireNotStarted() {
-        if (server.isPresent()) {
+        if (started.isPresent()) {
             throw new IllegalStateException("this gateway has been started; make another");
         }
     }
 
     /**
-     * The address of the page: the first that was given with {@link #address}, or else the loopback address with its port.
+     * The address of the page: the first that was given with {@link #address}. Otherwise it is the loopback address with its port,
+     * or on a shared port the ledger's subdomain if the port was given any, and else its path.
      *
      * @throws IllegalStateException before the node is open
      */
     public URI uri() {
-        if (server.isEmpty()) {
-            throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
-        }
-        return server.get().uri();
+        return requireStarted().server().uri();
+    }
+
+    /**
+     * The address of the page with the chain id in its fragment, which browsers do not send. A reader needs it for the first visit
+     * to a hidden ledger. It grants nothing.
+     *
+     * @throws IllegalStateException before the node is open
+     */
+    public URI link() {
+        String page = uri().toString().replaceFirst("/?$", "/");
+        return URI.create(
+                page + "#/overview?ledger=" + requireStarted().chainId().toHex());
+    }
+
+    private StartedGateway requireStarted() {
+        return started.orElseThrow(
+                () -> new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service"));
     }
 
     /** Whether it is set up for this machine alone: it listens on loopback, has no other address, and trusts no proxy. */
     public boolean isLocal() {
-        return proxies.isEmpty()
-                && WebOrigins.isLoopback(host)
-                && addresses.stream().map(URI::getHost).allMatch(WebOrigins::isLoopback);
+        boolean isPortLocal = ownPort.isPresent()
+                ? ownPort.get().isLocal()
+                : sharedPort.orElseThrow().isLocal();
+        return isPortLocal && addresses.stream().map(URI::getHost).allMatch(WebOrigins::isLoopback);
     }
 
     @Override
     public synchronized void start(Ledger ledger) {
-        InetSocketAddress local = checkedLocalAddress();
         requireNotStarted();
         GatewaySettings settings = new GatewaySettings(
-                local,
-                tls,
-                addresses,
-                origins,
-                new TrustedProxies(proxies),
-                new LocalReaders(readers, readerRoles),
-                publicScopes,
-                limits,
-                application);
-        server = Optional.of(GatewayServer.start(ledger, settings));
-        certificate.ifPresent(fromFile -> fromFile.watch(GatewayServer.threadNameOf(ledger)));
-    }
-
-    @SuppressWarnings("AddressSelection") // it listens on one address, even if the host has several
-    private InetSocketAddress checkedLocalAddress() {
-        InetSocketAddress local = new InetSocketAddress(host, port);
-        if (local.isUnresolved()) {
-            throw new LedgerException("the gateway cannot listen on " + host + ": the name is unknown");
-        }
-        boolean isFitForNetwork = tls.isPresent() && !addresses.isEmpty();
-        if (!local.getAddress().isLoopbackAddress() && !isFitForNetwork) {
-            throw new LedgerException(
-                    "a gateway on " + host + " needs TLS and its public address; give both, or listen on 127.0.0.1");
-        }
-        return local;
+                origins, new LocalReaders(readers, readerRoles), publicScopes, application, isAnnounced);
+        RunningGateway server = ownPort.isPresent()
+                ? PrivatePort.start(ledger, ownPort.get().settings(), settings)
+                : sharedPort.orElseThrow().shared().add(ledger, name, addresses, settings);
+        started = Optional.of(new StartedGateway(server, ledger.chainId()));
     }
 
     /**
      * Says when the connections, streams or memory of the gateway have been full in the last minute, when it has stopped, and
-     * when its certificate needs attention.
+     * when its certificate needs attention. A shared port has {@linkplain HttpPort#warnings these itself}.
      */
     @Override
     public List<String> warnings() {
-        List<String> all = new ArrayList<>();
-        server.ifPresent(started -> all.addAll(started.warnings()));
-        certificate.ifPresent(fromFile -> all.addAll(fromFile.warnings()));
-        return all;
+        return started.map(present -> present.server().warnings()).orElse(List.of());
     }
 
-    /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them. */
+    /**
+     * The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them.
+     * A shared port has {@linkplain HttpPort#metrics these itself}.
+     */
     @Override
     public List<Metrics.Series> metrics() {
-        List<Metrics.Series> all = new ArrayList<>();
-        server.ifPresent(started -> all.addAll(started.metrics()));
-        certificate.ifPresent(fromFile -> all.addAll(fromFile.metrics()));
-        return all;
+        return started.map(present -> present.server().metrics()).orElse(List.of());
     }
 
-    /** Closes all connections. A transaction that was submitted may still become final. */
+    /** Ends its requests and streams, and closes a port of its own. A transaction that was submitted may still become final. */
     @Override
     public synchronized void close() {
-        certificate.ifPresent(GatewayCertificate::close);
-        server.ifPresent(GatewayServer::close);
+        started.ifPresent(present -> present.server().close());
     }
 }

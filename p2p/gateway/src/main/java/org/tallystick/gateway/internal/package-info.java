@@ -1,7 +1,8 @@
 /**
  * The implementation of the gateway. It is no part of the public API and changes without notice.
  *
- * <p>Each of its packages may import only those that follow it here. {@code GatewayServer} puts the parts together.
+ * <p>Each of its packages may import only those that follow it here. {@code GatewayServer} puts the parts together
+ * for one ledger; a {@code PrivatePort} serves one of those, and a {@code SharedPort} many.
  *
  * <ol>
  *   <li>{@code http} owns the socket and the connections, and takes a request from its first byte to its answer.

@@ -2,12 +2,14 @@ package org.tallystick.gateway.internal.access;
 
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.PayerTree;
 
@@ -17,13 +19,14 @@ import org.tallystick.gateway.internal.shares.PayerTree;
  * Thread-safe.
  */
 final class ReaderSessions {
-    static final int MAX_SESSIONS = 2_000;
     static final int MAX_SCOPES_PER_SESSION = 16;
     private static final Duration DECISION_LIFETIME = Duration.ofSeconds(1);
 
     // Guarded by this. Both have the same keys.
     private final Map<String, Session> sessions = new HashMap<>();
     private final PayerTree<String> keysByPayer = new PayerTree<>();
+
+    private final CacheShares.CacheShare share;
 
     /** A decision, and the time at which the ledger was asked for it. */
     record DatedDecision(AccessDecision decision, long atNanos) {}
@@ -52,6 +55,10 @@ final class ReaderSessions {
         }
     }
 
+    ReaderSessions(CacheShares caches) {
+        this.share = caches.newShare(CacheShares.CacheKind.SESSIONS);
+    }
+
     /** The key of a session. A statement is verified for certain addresses of the gateway, so they are part of the key. */
     static String keyOf(String authorizationHeader, List<URI> gatewayAddresses) {
         String addresses = gatewayAddresses.stream().map(URI::toString).collect(Collectors.joining(" "));
@@ -65,7 +72,21 @@ final class ReaderSessions {
     synchronized void put(String key, Session session) {
         sessions.put(key, session);
         keysByPayer.put(key, session.payer(), 1);
-        if (sessions.size() > MAX_SESSIONS) {
+        shrinkToShare();
+    }
+
+    /** Frees the sessions whose statements have ended. */
+    synchronized void forgetEnded(Instant now) {
+        sessions.entrySet().stream()
+                .filter(entry -> !now.isBefore(entry.getValue().statement().until()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::remove);
+        shrinkToShare();
+    }
+
+    private void shrinkToShare() {
+        while (share.isExceededBy(sessions.size())) {
             remove(keysByPayer.oldestOfLargest());
         }
     }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.access.ReaderSessions.DatedDecision;
 import org.tallystick.gateway.internal.access.ReaderSessions.Session;
@@ -15,6 +16,7 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -29,16 +31,16 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * <p>A fresh decision in the {@link ReaderSessions} answers at once. Otherwise a worker asks the {@link StatementVerifier} and
  * the {@link ReaderRights}.
  */
-public final class Readers {
+public final class Readers implements RequestAuthorizer {
     /** The most that a check is charged. Longer ones have waited for the node, behind the queries of other payers. */
-    private static final Duration MAX_CHARGE_PER_CHECK = Duration.ofMillis(1);
+    static final Duration MAX_CHARGE_PER_CHECK = Duration.ofMillis(1);
 
     private final Ledger ledger;
     private final Set<AccessScope> publicScopes;
     private final LongSupplier nanoTime;
     private final StatementVerifier verifier;
     private final ReaderRights rights;
-    private final ReaderSessions sessions = new ReaderSessions();
+    private final ReaderSessions sessions;
 
     // Any client can send signatures. A flood of them must not delay the readers that are known, so each kind has a
     // thread.
@@ -51,11 +53,14 @@ public final class Readers {
             LocalReaders local,
             Set<AccessScope> publicScopes,
             NodeRuntime runtime,
-            WorkBudgets budgets) {
+            WorkBudgets budgets,
+            CacheShares caches,
+            SignatureVerifier signatures) {
+        this.sessions = new ReaderSessions(caches);
         this.ledger = ledger;
         this.publicScopes = Set.copyOf(publicScopes);
         this.nanoTime = runtime::nanoTime;
-        this.verifier = new StatementVerifier(ledger);
+        this.verifier = new StatementVerifier(ledger, signatures);
         this.rights = new ReaderRights(ledger, local);
         this.strangersWorker = new FairWorker("sign-ins", runtime, budgets, MAX_CHARGE_PER_CHECK);
         this.knownReadersWorker = new FairWorker("readers", runtime, budgets, MAX_CHARGE_PER_CHECK);
@@ -70,6 +75,7 @@ public final class Readers {
      * Completes when the request may read a scope, and otherwise fails with an {@link HttpProblem}. A statement that is sent
      * must be good even if the scope is public. The progress gets the payer also when that payer lacks the role.
      */
+    @Override
     public CompletableFuture<AuthorizedRequest> authorize(
             GatewayRequest head, RequestProgress progress, AccessScope scope) {
         boolean isPublic = publicScopes.stream().anyMatch(open -> open.covers(scope));
@@ -87,6 +93,38 @@ public final class Readers {
             }
             return new AuthorizedRequest(head, Optional.of(decision.account()), payer, progress);
         });
+    }
+
+    /** Whether the statement of a request has been accepted before and has not ended, and its account pays for itself. */
+    public boolean remembers(GatewayRequest head) {
+        return head.headers()
+                .find("authorization")
+                .flatMap(header -> sessions.find(ReaderSessions.keyOf(header, head.gatewayAddresses())))
+                .filter(session -> !session.payer().isAnonymous())
+                .filter(session -> ledger.now().isBefore(session.statement().until()))
+                .isPresent();
+    }
+
+    /**
+     * Whether the account of a request is a member or may read a scope. Any other costs nothing to make, so its signature shows
+     * nothing. Fails with an {@link HttpProblem} for a statement that does not count.
+     */
+    public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress, AccessScope scope) {
+        String header = head.headers().find("authorization").orElse("");
+        return decision(header, head, progress, scope)
+                .thenApply(decision -> decision.payer().isPresent());
+    }
+
+    /** Frees the memory of statements that have ended. */
+    public void forgetEndedSessions() {
+        sessions.forgetEnded(ledger.now());
+    }
+
+    /** @throws HttpProblem when the value of a header {@code Authorization} is no statement */
+    static ReaderStatement parse(String header) {
+        return StatementCodec.parse(header)
+                .orElseThrow(
+                        () -> HttpProblem.unauthorized("MALFORMED", "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
     }
 
     private static HttpProblem missingRole(AccountId account, AccessScope scope) {
@@ -130,9 +168,7 @@ public final class Readers {
     }
 
     private Session signIn(String header, GatewayRequest head) {
-        ReaderStatement statement = StatementCodec.parse(header)
-                .orElseThrow(
-                        () -> HttpProblem.unauthorized("MALFORMED", "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
+        ReaderStatement statement = parse(header);
         verifier.verifyNew(statement, head.gatewayAddresses());
         return new Session(statement, head.address(), Map.of());
     }

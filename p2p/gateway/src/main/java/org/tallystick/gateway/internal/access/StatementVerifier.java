@@ -8,22 +8,23 @@ import java.util.stream.Collectors;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /** Checks that an account has signed a statement or a transaction with its present keys. Thread-safe; waits for the node. */
 final class StatementVerifier {
     private final Ledger ledger;
-    private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+    private final SignatureVerifier verifier;
 
-    StatementVerifier(Ledger ledger) {
+    StatementVerifier(Ledger ledger, SignatureVerifier verifier) {
         this.ledger = ledger;
+        this.verifier = verifier;
     }
 
     /**
@@ -35,7 +36,7 @@ final class StatementVerifier {
      */
     void verifyNew(ReaderStatement statement, List<URI> gatewayAddresses) {
         List<TransactionSignature> signatures = statement.signatures();
-        requireInTime(statement);
+        requireInTime(statement, ledger.now());
         requireSigned(statement, signatures.subList(0, 1), gatewayAddresses);
         requirePresentKeys(statement);
         if (signatures.size() > 1) {
@@ -49,7 +50,7 @@ final class StatementVerifier {
      * @throws HttpProblem when the statement no longer counts
      */
     void verifyAgain(ReaderStatement statement) {
-        requireInTime(statement);
+        requireInTime(statement, ledger.now());
         requirePresentKeys(statement);
     }
 
@@ -58,20 +59,44 @@ final class StatementVerifier {
         AccountId sender = signed.transaction().body().sender();
         List<TransactionSignature> signatures = signed.transaction().witnesses();
         return areKeysOf(sender, signatures)
-                && areValid(signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id()));
+                && areValid(verifier, signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id()));
     }
 
-    private void requireInTime(ReaderStatement statement) {
-        Instant now = ledger.now();
+    /** @throws HttpProblem when the statement has ended, or ends too late */
+    static void requireInTime(ReaderStatement statement, Instant now) {
         if (!now.isBefore(statement.until())) {
-            throw HttpProblem.unauthorized("EXPIRED", "the statement has ended; the time here is " + now);
+            throw HttpProblem.untimely("EXPIRED", "the statement has ended", now);
         }
         if (statement.until().isAfter(now.plus(ReaderStatement.MAX_VALIDITY))) {
-            throw HttpProblem.unauthorized(
-                    "VALID_TOO_LONG",
-                    "a statement ends within " + ReaderStatement.MAX_VALIDITY.toMinutes()
-                            + " minutes; the time here is " + now);
+            String limit = "a statement ends within " + ReaderStatement.MAX_VALIDITY.toMinutes() + " minutes";
+            throw HttpProblem.untimely("VALID_TOO_LONG", limit, now);
         }
+    }
+
+    /** Whether some key has signed a statement for a ledger and one of some addresses. It asks no ledger. */
+    static boolean hasFirstSignatureFor(
+            SignatureVerifier verifier, Hash chainId, ReaderStatement statement, List<URI> gatewayAddresses) {
+        return areSignedFor(
+                verifier,
+                chainId,
+                originsOf(gatewayAddresses),
+                statement,
+                statement.signatures().subList(0, 1));
+    }
+
+    private static List<String> originsOf(List<URI> gatewayAddresses) {
+        return gatewayAddresses.stream().map(WebOrigins::origin).distinct().toList();
+    }
+
+    private static boolean areSignedFor(
+            SignatureVerifier verifier,
+            Hash chainId,
+            List<String> origins,
+            ReaderStatement statement,
+            List<TransactionSignature> signatures) {
+        return origins.stream()
+                .map(origin -> StatementCodec.message(chainId, origin, statement.account(), statement.until()))
+                .anyMatch(message -> areValid(verifier, signatures, message));
     }
 
     private void requirePresentKeys(ReaderStatement statement) {
@@ -84,19 +109,15 @@ final class StatementVerifier {
 
     private void requireSigned(
             ReaderStatement statement, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
-        List<String> origins =
-                gatewayAddresses.stream().map(WebOrigins::origin).distinct().toList();
-        for (String origin : origins) {
-            byte[] message = StatementCodec.message(ledger.chainId(), origin, statement.account(), statement.until());
-            if (areValid(signatures, message)) {
-                return;
-            }
+        List<String> origins = originsOf(gatewayAddresses);
+        if (areSignedFor(verifier, ledger.chainId(), origins, statement, signatures)) {
+            return;
         }
         String expected = origins.isEmpty() ? "an address of this gateway" : String.join(" or ", origins);
         throw HttpProblem.unauthorized("BAD_SIGNATURE", "the statement is not signed for this ledger and " + expected);
     }
 
-    private boolean areValid(List<TransactionSignature> signatures, byte[] message) {
+    private static boolean areValid(SignatureVerifier verifier, List<TransactionSignature> signatures, byte[] message) {
         return signatures.stream().allMatch(signed -> verifier.verify(signed.key(), message, signed.signature()));
     }
 

@@ -19,10 +19,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One I/O thread of a gateway, and the connections that it has accepted. It never waits for the node.
@@ -31,6 +34,8 @@ import java.util.function.Function;
  * so a busy loop leaves new connections to the others, and none takes more than it can read.
  */
 final class ConnectionLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLoop.class);
+
     /** The kernel holds this much, or twice as much, for each client that does not read. */
     private static final int SOCKET_BUFFER_BYTES = 64 << 10;
 
@@ -44,6 +49,11 @@ final class ConnectionLoop {
 
         /** Closes the connection at once. */
         void abort();
+
+        /** Whether a site has the present request. */
+        default boolean isAt(GatewaySite site) {
+            return false;
+        }
     }
 
     private final EventLoop loop;
@@ -106,6 +116,24 @@ final class ConnectionLoop {
     /** Works on a copy, since the action may close connections. */
     private void forEachConnection(Consumer<LoopConnection> action) {
         List.copyOf(connections).forEach(action);
+    }
+
+    /** Closes the connections whose present request a site has. Waits for that, unless it is called on the loop's thread. */
+    void abortRequestsAt(GatewaySite site) {
+        Runnable abortAll = () -> forEachConnection(connection -> {
+            if (connection.isAt(site)) {
+                connection.abort();
+            }
+        });
+        if (loop.inEventLoop()) {
+            abortAll.run();
+            return;
+        }
+        try {
+            loop.submit(abortAll).awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("the connections have ended with their loop", closed);
+        }
     }
 
     /** Whether the thread has ended. Netty ends it for an {@code Error}, such as a lack of memory. */

@@ -34,7 +34,8 @@ final class ConnectionPipeline {
     ConnectionPipeline(ConnectionServices services, Optional<Supplier<SSLContext>> tls, NodeRuntime runtime) {
         this.services = services;
         this.tls = tls;
-        this.handshakes = new FairWorker("handshakes", runtime, services.budgets(), MAX_CHARGE_PER_HANDSHAKE_STEP);
+        this.handshakes = new FairWorker(
+                "handshakes", runtime, services.router().front().budgets(), MAX_CHARGE_PER_HANDSHAKE_STEP);
     }
 
     /**

@@ -22,6 +22,10 @@ final class CorsPolicy {
     /** How long a browser may remember the answer to a preflight. */
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofMinutes(10);
 
+    /** For a site that has nothing to protect, or that leaves the decision to another. */
+    static final CorsPolicy ALL_SITES = new CorsPolicy(Set.of(), List.of(), true);
+
+    private final boolean allowsAllSites;
     private final Set<String> allowedOrigins;
     private final String contentPolicy;
 
@@ -30,6 +34,11 @@ final class CorsPolicy {
      * @param otherRelays all that the gateway's own pages may call beside the gateway
      */
     CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays) {
+        this(allowedOrigins, otherRelays, false);
+    }
+
+    private CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays, boolean allowsAllSites) {
+        this.allowsAllSites = allowsAllSites;
         this.allowedOrigins = Set.copyOf(allowedOrigins);
         this.contentPolicy =
                 "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'"
@@ -57,9 +66,10 @@ final class CorsPolicy {
     }
 
     /** Public documents and the relay know no reader, so a wallet or a voter's page on any site may use them. */
-    private static boolean isOpenToAllSites(HttpRequest head) {
+    private boolean isOpenToAllSites(HttpRequest head) {
         String path = GatewayAddresses.pathOf(head);
-        return path.startsWith(RelayRoutes.PREFIX + "/")
+        return allowsAllSites
+                || path.startsWith(RelayRoutes.PREFIX + "/")
                 || (head.method().equals(HttpMethod.GET) && path.startsWith(ApplicationRoute.DOCUMENTS));
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.RequestAuthorizer;
 import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.GatewayReply;
@@ -39,7 +40,8 @@ final class Dispatcher {
     private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
 
     private final RouteTable routes;
-    private final Readers readers;
+    private final RequestAuthorizer readers;
+    private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final RequestCharges charges;
     private final LongSupplier headHeight;
@@ -57,9 +59,15 @@ final class Dispatcher {
     }
 
     /** @param headHeight the height of the node's last block */
-    Dispatcher(RouteTable routes, Readers readers, WorkBudgets budgets, LongSupplier headHeight, NodeRuntime runtime) {
+    Dispatcher(
+            RouteTable routes,
+            RequestAuthorizer readers,
+            WorkBudgets budgets,
+            LongSupplier headHeight,
+            NodeRuntime runtime) {
         this.routes = routes;
         this.readers = readers;
+        this.runtime = runtime;
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
         this.headHeight = headHeight;
@@ -131,12 +139,24 @@ final class Dispatcher {
     /** Runs the handler of a request that was admitted and has arrived whole. */
     void work(AdmittedRequest admitted) {
         Supplier<CompletableFuture<? extends GatewayReply>> step = () -> handle(admitted);
-        RouteWorker worker = admitted.route().worker();
-        boolean runsHere = worker == RouteWorker.INLINE && admitted.progress().bodySize() <= GatewayPlaces.FREE_BYTES;
-        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = runsHere
-                ? CompletableFuture.supplyAsync(step, Runnable::run)
-                : admitted.request().queue(workers.get(worker), step);
+        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = mayRunHere(admitted)
+                ? runHere(step)
+                : admitted.request().queue(workers.get(admitted.route().worker()), step);
         forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
+    }
+
+    /** A ledger that has had its share of the processors waits for its own threads, and leaves the I/O threads to the others. */
+    private boolean mayRunHere(AdmittedRequest admitted) {
+        return admitted.route().worker() == RouteWorker.INLINE
+                && admitted.progress().bodySize() <= GatewayPlaces.FREE_BYTES
+                && (admitted.route().isPublic() || runtime.overdraftNanos() <= 0);
+    }
+
+    private <T> CompletableFuture<T> runHere(Supplier<T> step) {
+        long beganAtNanos = runtime.nanoTime();
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(step, Runnable::run);
+        runtime.charge(runtime.nanoTime() - beganAtNanos);
+        return result;
     }
 
     /** Reads the next piece of a download, at the cost of its payer. The piece after the last is empty. */

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +29,9 @@ final class GatewayAddresses {
     /** A request target in the form that is meant for proxies (RFC 9112, section 3.2.2). */
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://(?<host>[^/?#]*)/?(?<rest>.*)");
 
-    private static final Pattern PROBE_PATHS = Pattern.compile("/metrics|/health/(live|ready)");
+    private static final Pattern PROBE_PATHS =
+            Pattern.compile("(" + LedgerAddresses.PREFIX + LedgerAddresses.NAME + ")?/(metrics|health/(live|ready))");
+    private static final Pattern PORT = Pattern.compile(":[0-9]+$");
     private static final Pattern PRINTABLE_ASCII = Pattern.compile("[!-~]*");
 
     private final List<URI> given;
@@ -51,9 +54,17 @@ final class GatewayAddresses {
         }
     }
 
-    /** The address to tell people. */
-    URI first() {
-        return given.isEmpty() ? loopback.get(0) : given.get(0);
+    List<URI> given() {
+        return given;
+    }
+
+    List<URI> loopback() {
+        return loopback;
+    }
+
+    /** The address to tell people; empty if there is none. */
+    Optional<URI> first() {
+        return Stream.concat(given.stream(), loopback.stream()).findFirst();
     }
 
     /**
@@ -63,16 +74,8 @@ final class GatewayAddresses {
      * @throws HttpProblem when the request is for another host, or has to be redirected
      */
     List<URI> resolve(HttpRequest head) {
-        if (head.headers().getAll("host").size() > 1) { // a proxy may have gone by the other
-            throw HttpProblem.malformed("send one Host header");
-        }
-        Matcher absolute = ABSOLUTE_TARGET.matcher(head.uri());
-        if (absolute.matches()) {
-            head.headers().set("host", absolute.group("host"));
-            head.setUri("/" + absolute.group("rest"));
-        }
-        removePrefix(head);
-        String host = head.headers().get("host", "").toLowerCase(Locale.ROOT);
+        String host = hostOf(head);
+        removePrefix(head, longestPrefixOf(pathOf(head) + "/"));
         List<URI> candidates = addressesMeantBy(host);
         if (candidates.isEmpty() && !isProbe(head, host)) {
             throw new HttpProblem(
@@ -83,15 +86,40 @@ final class GatewayAddresses {
         return candidates;
     }
 
+    /**
+     * The host of a request in lower case, with its port. A target that names the host is rewritten to a path.
+     *
+     * @throws HttpProblem when it has several
+     */
+    static String hostOf(HttpRequest head) {
+        if (head.headers().getAll("host").size() > 1) { // a proxy may have gone by the other
+            throw HttpProblem.malformed("send one Host header");
+        }
+        Matcher absolute = ABSOLUTE_TARGET.matcher(head.uri());
+        if (absolute.matches()) {
+            head.headers().set("host", absolute.group("host"));
+            head.setUri("/" + absolute.group("rest"));
+        }
+        return head.headers().get("host", "").toLowerCase(Locale.ROOT);
+    }
+
+    static String withoutPort(String host) {
+        return PORT.matcher(host).replaceFirst("");
+    }
+
     /** The target of a request without its query string. */
     static String pathOf(HttpRequest head) {
         int queryStart = head.uri().indexOf('?');
         return queryStart < 0 ? head.uri() : head.uri().substring(0, queryStart);
     }
 
-    private void removePrefix(HttpRequest head) {
+    /**
+     * Removes a prefix from the target of a request, but for the slash in which it ends.
+     *
+     * @throws HttpProblem when the request has to be redirected
+     */
+    static void removePrefix(HttpRequest head, String prefix) {
         String asFolder = pathOf(head) + "/";
-        String prefix = longestPrefixOf(asFolder);
         String prefixWithoutSlash = prefix.substring(0, prefix.length() - 1);
         boolean isPageWithoutSlash =
                 asFolder.equals(prefix) || asFolder.equals(prefixWithoutSlash + ApplicationRoute.PREFIX);
@@ -144,7 +172,7 @@ final class GatewayAddresses {
 
     /** Probes and Prometheus send an IP address, localhost or no host. DNS rebinding can cause none of these. */
     private static boolean isProbe(HttpRequest head, String host) {
-        String withoutPort = host.replaceFirst(":[0-9]+$", "");
+        String withoutPort = withoutPort(host);
         boolean hasNoDnsName = withoutPort.isEmpty()
                 || withoutPort.equals("localhost")
                 || NetUtil.isValidIpV4Address(withoutPort)

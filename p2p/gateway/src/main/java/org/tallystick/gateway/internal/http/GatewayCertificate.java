@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Metrics;
@@ -147,8 +148,21 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509", JdkProvider.JSSE.get());
         keys.init(store, secret);
         SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());
-        context.init(keys.getKeyManagers(), new TrustManager[0], null);
+        context.init(keys.getKeyManagers(), trusting(certificates), null);
         return new LoadedKeyStore(content, context, certificates);
+    }
+
+    /** Clients show no certificate. These check another process of the host, which has this one or one of the same issuer. */
+    private static TrustManager[] trusting(List<X509Certificate> certificates)
+            throws IOException, GeneralSecurityException {
+        KeyStore anchors = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
+        anchors.load(null, null);
+        for (X509Certificate certificate : certificates) {
+            anchors.setCertificateEntry("anchor " + anchors.size(), certificate);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
+        trust.init(anchors);
+        return trust.getTrustManagers();
     }
 
     /** The context for a new connection. Open connections keep theirs. */

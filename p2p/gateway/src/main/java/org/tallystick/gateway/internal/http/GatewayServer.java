@@ -1,21 +1,20 @@
 package org.tallystick.gateway.internal.http;
 
-import io.netty.channel.Channel;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.Metrics.Series;
 import org.tallystick.ballot.Relay;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.ReaderScreening;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.openapi.OpenApiRoute;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.AttachmentRoutes;
 import org.tallystick.gateway.internal.routes.ChainRoutes;
@@ -34,132 +33,143 @@ import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.StreamRoutes;
 import org.tallystick.gateway.internal.routes.SubmitRoute;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.transport.TransportException;
 
-/** A running gateway. It puts the parts together, and owns the socket and all threads. Thread-safe. */
-public final class GatewayServer {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
+/**
+ * The gateway of one ledger, without a socket. It puts routes, readers and workers together into a {@link GatewaySite}. Its work
+ * runs on the ledger's share of the threads; while it has none, it has no thread and no timer. Thread-safe.
+ */
+final class GatewayServer implements ReaderScreening.HiddenLedger {
     /** How long {@link #close} lets the workers finish. */
-    private static final Duration WORKER_DRAIN_TIME = Duration.ofSeconds(1);
+    static final Duration WORKER_DRAIN_TIME = Duration.ofSeconds(1);
 
-    private final GatewaySettings settings;
+    private final Ledger ledger;
+    private final PageFiles files;
+    private final CacheShares caches;
     private final NodeRuntime runtime;
-    private final GatewayAddresses addresses;
-    private final GatewayPlaces places;
-    private final ConnectionPipeline pipeline;
-    private final ListeningSocket socket;
+    private final WorkBudgets budgets;
+    private final Readers readers;
+    private final EventFeed feed;
+    private final NodeRoutes nodeRoutes;
+    private final ContractRoutes contractRoutes;
+    private final RouteTable table;
+    private final GatewaySite site;
+    private final boolean isHidden;
 
-    private GatewayServer(Ledger ledger, GatewaySettings settings) {
-        String name = threadNameOf(ledger);
-        this.settings = settings;
-        this.runtime = new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, WORKER_DRAIN_TIME);
-        this.addresses = new GatewayAddresses(settings.addresses());
-        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
-        this.pipeline = new ConnectionPipeline(connectionServices(ledger), settings.tls(), runtime);
-        this.socket = new ListeningSocket(name);
+    /** @param name of the ledger on a shared port; empty on a private one */
+    GatewayServer(Ledger ledger, String name, GatewaySettings settings, PortCommons commons) {
+        GatewayTimeouts timeouts = new GatewayTimeouts(commons.limits().timeout());
+        boolean hasApplication = settings.application().isPresent();
+        Optional<RelayRoutes> relay = ledger.service(Relay.class).map(found -> new RelayRoutes(ledger, found));
+        this.ledger = ledger;
+        this.files = commons.files();
+        this.caches = commons.caches();
+        this.runtime = ledger.operations().newRuntime(threadNameOf(ledger), WORKER_DRAIN_TIME);
+        this.budgets = new WorkBudgets(commons.limits().workMillis(), runtime::nanoTime, caches);
+        this.readers = new Readers(
+                ledger, settings.readers(), settings.publicScopes(), runtime, budgets, caches, commons.verifier());
+        this.feed = new EventFeed(ledger, runtime, budgets, caches);
+        this.nodeRoutes = new NodeRoutes(ledger, hasApplication);
+        this.contractRoutes = new ContractRoutes(ledger, timeouts.query());
+        this.table = new RouteTable(routes(relay, settings.application(), timeouts), files);
+        this.site = new GatewaySite(
+                name,
+                new CorsPolicy(
+                        settings.origins(), relay.map(RelayRoutes::others).orElse(List.of())),
+                new SizeLimits(() -> ledger.config().parameters().maxTransactionBytes(), hasApplication),
+                budgets,
+                new Dispatcher(table, readers, budgets, () -> ledger.head().height(), runtime),
+                Optional.of(feed),
+                Optional.empty());
+        this.isHidden =
+                !settings.isAnnounced() && settings.publicScopes().isEmpty() && !hasApplication && relay.isEmpty();
     }
 
     /** The beginning of the names of all threads of a node's gateway. */
-    public static String threadNameOf(Ledger ledger) {
+    static String threadNameOf(Ledger ledger) {
         return "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
     }
 
-    /**
-     * Starts a gateway for a node.
-     *
-     * @throws TransportException when it cannot listen; it then leaves no thread behind
-     */
-    public static GatewayServer start(Ledger ledger, GatewaySettings settings) {
-        GatewayServer server = new GatewayServer(ledger, settings);
-        server.listen();
-        LOG.info("the gateway is at {}", server.uri());
-        return server;
-    }
-
-    private ConnectionServices connectionServices(Ledger ledger) {
-        GatewayTimeouts timeouts = new GatewayTimeouts(settings.limits().timeout());
-        WorkBudgets budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
-        Readers readers = new Readers(ledger, settings.readers(), settings.publicScopes(), runtime, budgets);
-        EventFeed feed = new EventFeed(ledger, runtime, budgets);
-
+    private List<Route> routes(
+            Optional<RelayRoutes> relay, Optional<WebApplication> application, GatewayTimeouts timeouts) {
         List<Route> routes = new ArrayList<>();
         routes.add(new SubmitRoute(ledger, budgets, readers).route());
         routes.addAll(new DraftRoutes(ledger).routes());
-        routes.addAll(new NodeRoutes(ledger, settings.application().isPresent()).routes());
+        routes.addAll(nodeRoutes.routes());
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes());
-        routes.addAll(new ContractRoutes(ledger, timeouts.query()).routes());
+        routes.addAll(contractRoutes.routes());
         routes.addAll(new ReleaseRoutes(ledger).routes());
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
-        Optional<RelayRoutes> relay = ledger.service(Relay.class).map(found -> new RelayRoutes(ledger, found));
         relay.ifPresent(found -> routes.addAll(found.routes()));
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
-        if (settings.application().isPresent()) {
-            ApplicationRoute application =
-                    new ApplicationRoute(settings.application().get(), runtime, timeouts.applicationCall());
-            routes.addAll(List.of(application.route(), application.documentRoute()));
+        if (application.isPresent()) {
+            ApplicationRoute ofHost = new ApplicationRoute(application.get(), runtime, timeouts.applicationCall());
+            routes.addAll(List.of(ofHost.route(), ofHost.documentRoute()));
         }
-        RouteTable table = new RouteTable(routes, new PageFiles(settings.application()));
-
-        Dispatcher dispatcher =
-                new Dispatcher(table, readers, budgets, () -> ledger.head().height(), runtime);
-        CorsPolicy cors = new CorsPolicy(
-                settings.origins(), relay.map(RelayRoutes::others).orElse(List.of()));
-        HeadReader headReader = new HeadReader(addresses, cors, settings.proxies());
-        IntSupplier maxTransactionBytes = () -> ledger.config().parameters().maxTransactionBytes();
-        SizeLimits sizes =
-                new SizeLimits(maxTransactionBytes, settings.application().isPresent());
-        return new ConnectionServices(
-                headReader, cors, sizes, timeouts, places, budgets, dispatcher, feed, runtime::nanoTime);
+        return routes;
     }
 
-    private void listen() {
-        InetSocketAddress local = settings.local();
+    Ledger ledger() {
+        return ledger;
+    }
+
+    GatewaySite site() {
+        return site;
+    }
+
+    PageFiles files() {
+        return files;
+    }
+
+    /** Whether the host has made nothing of it public, so that a shared port shows it only to its readers. */
+    boolean isHidden() {
+        return isHidden;
+    }
+
+    @Override
+    public Hash chainId() {
+        return ledger.chainId();
+    }
+
+    @Override
+    public boolean remembers(GatewayRequest head) {
+        return readers.remembers(head);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress) {
+        return readers.knows(head, progress, scopeOf(head));
+    }
+
+    /** A public or wrong request has no scope of its own. Every client needs this one before any other. */
+    private AccessScope scopeOf(GatewayRequest head) {
         try {
-            socket.open(
-                    local, bound -> addresses.listeningOn(bound, settings.tls().isPresent()), this::accept);
-        } catch (IOException | RuntimeException e) {
-            close();
-            String address = local.getHostString() + ":" + local.getPort();
-            throw new TransportException("the gateway cannot listen on " + address + ": " + e.getMessage(), e);
+            return table.match(head).scope().orElse(AccessScope.CLIENT);
+        } catch (HttpProblem | IllegalArgumentException wrong) {
+            return AccessScope.CLIENT;
         }
     }
 
-    private HttpConnection accept(Channel channel) {
-        InetSocketAddress peer = (InetSocketAddress) channel.remoteAddress();
-        return pipeline.attach(channel, peer.getAddress());
+    /** Frees what clients have left behind and no longer need. Does not block. */
+    void trim() {
+        readers.forgetEndedSessions();
+        budgets.forgetFaded();
+        feed.trim();
+        nodeRoutes.forgetGenesis();
+        contractRoutes.forgetSchemas();
     }
 
-    /** The address to tell people. */
-    public URI uri() {
-        return addresses.first();
-    }
-
-    /** What the node's health says of the gateway. */
-    public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(places.warnings());
-        if (socket.hasStopped()) {
-            warnings.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
-        }
-        return warnings;
-    }
-
-    public List<Series> metrics() {
-        return places.metrics();
-    }
-
-    /** Closes the socket and all connections, and waits for the threads to end. */
-    public void close() {
-        List<Thread> ioThreads = socket.close();
+    /** Returns when its work has ended. Idempotent. */
+    void close() {
         runtime.close();
-        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN);
+        caches.close();
     }
 }

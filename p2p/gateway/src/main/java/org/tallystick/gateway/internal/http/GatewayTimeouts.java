@@ -32,6 +32,11 @@ record GatewayTimeouts(Duration request) {
         return request.multipliedBy(2);
     }
 
+    /** For the next piece of another process's answer. It is longer than each deadline of that process. */
+    Duration forwarded() {
+        return request.multipliedBy(5);
+    }
+
     /** For the code of a contract. It is shorter than {@link #request}, so that the client learns which query is slow. */
     Duration query() {
         return request.dividedBy(2);

@@ -16,13 +16,9 @@ final class HeadReader {
     /** The schemes with which a browser signs in at a proxy, which may pass the header on. */
     private static final Pattern PROXY_CREDENTIALS = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");
 
-    private final GatewayAddresses addresses;
-    private final CorsPolicy cors;
     private final TrustedProxies proxies;
 
-    HeadReader(GatewayAddresses addresses, CorsPolicy cors, TrustedProxies proxies) {
-        this.addresses = addresses;
-        this.cors = cors;
+    HeadReader(TrustedProxies proxies) {
         this.proxies = proxies;
     }
 
@@ -32,13 +28,11 @@ final class HeadReader {
     }
 
     /**
-     * Reads a head. Afterwards its target is a path of the gateway, without the prefix.
+     * Reads a head that has been routed, so that its target is a path of the gateway.
      *
-     * @throws HttpProblem when it is malformed, for another host, or from a foreign site
+     * @throws HttpProblem when it is malformed
      */
-    GatewayRequest read(HttpRequest head, GatewayPayer client) {
-        List<URI> gatewayAddresses = addresses.resolve(head);
-        cors.requireAllowed(head, gatewayAddresses);
+    GatewayRequest read(HttpRequest head, List<URI> gatewayAddresses, GatewayPayer client) {
         HttpHeaders headers = head.headers();
         if (PROXY_CREDENTIALS.matcher(headers.get("authorization", "")).matches()) {
             headers.remove("authorization");

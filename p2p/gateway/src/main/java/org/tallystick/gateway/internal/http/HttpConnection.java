@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
 import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.EventStream;
+import org.tallystick.gateway.internal.reply.ForwardedBody;
 import org.tallystick.gateway.internal.reply.GatewayReply;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -30,48 +31,25 @@ import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.Route;
-import org.tallystick.gateway.internal.routes.SubmitRoute;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
  * One connection, with one request at a time and a deadline in each {@link ConnectionStage}. Only on the connection's thread.
  *
- * <p>A request is admitted on its head alone: route, reader and budget. Only then does its body get memory, at the cost of the
+ * <p>The {@link SiteRouter} gives each request its site. There it is admitted on its head alone: route, reader and budget. Only then does its body get memory, at the cost of the
  * payer that the head has shown. Its work begins when it is admitted and has arrived whole; these happen in either order.
  *
  * <p>The end of the channel ends the lease and the request, and so frees all that they hold.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
-        implements InboundGate.GateListener, ConnectionLoop.LoopConnection {
+        implements InboundGate.GateListener, ConnectionLoop.LoopConnection, ForwardedExchange.ExchangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /** How long a connection that shows no better payer than its address counts as arriving. */
     private static final Duration ARRIVAL_TIME = Duration.ofSeconds(1);
-    /** How late a client without budget is answered, so that one that ignores its budget cannot keep this thread busy. */
-    private static final Duration PENALTY_DELAY = Duration.ofSeconds(1);
-    /** How long a client has to read its last answer. */
-    private static final Duration LINGER_TIME = Duration.ofSeconds(1);
-
-    private enum ConnectionStage {
-        /** Waits for the first byte of a request. */
-        IDLE,
-        /** Receives the head or the body. */
-        READING,
-        /** Waits for the reply. */
-        WORKING,
-        /** Holds back the answer of a client without budget. */
-        DELAYING,
-        /** Writes a whole answer. */
-        WRITING,
-        /** Writes events or a download until the connection ends. */
-        STREAMING,
-        /** Has written its last answer. */
-        LINGERING
-    }
 
     private final ConnectionServices services;
     private final Channel channel;
@@ -86,10 +64,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     private boolean hasAnswered;
 
     // These belong to the present request. A head that is refused at once gives no request.
+    private GatewaySite site;
     private Optional<HttpRequest> head = Optional.empty();
     private Optional<IncomingRequest> request = Optional.empty();
     private Optional<HttpAnswer> delayedAnswer = Optional.empty();
     private Optional<StreamFollower> follower = Optional.empty();
+    private Optional<ForwardedExchange> exchange = Optional.empty();
 
     /** @param peer the other end of the connection, which may be a proxy */
     HttpConnection(ConnectionServices services, Channel channel, InetAddress peer) {
@@ -97,9 +77,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         this.channel = channel;
         this.peer = peer;
         this.peerAsPayer = GatewayPayer.of(peer);
-        this.writer =
-                new ResponseWriter(channel, services.cors(), services.timeouts().keepAlive());
-        this.lease = services.places().open(peerAsPayer, this::abortFromAnyThread);
+        this.site = services.router().front();
+        this.writer = new ResponseWriter(
+                channel, () -> site.cors(), services.timeouts().keepAlive());
+        this.lease = services.places().open(peerAsPayer.at(""), this::abortFromAnyThread);
         channel.closeFuture().addListener(closed -> {
             lease.end();
             forgetRequest();
@@ -150,7 +131,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     @Override
     public int maxBodyBytes() {
-        return services.sizes().maxBodyBytes(head);
+        return site.sizes().maxBodyBytes(head);
     }
 
     @Override
@@ -181,25 +162,38 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     private void onHead(HttpRequest arrived) {
         head = Optional.of(arrived);
         GatewayPayer client = clientOf(arrived);
-        lease.arriveFrom(client);
-        GatewayRequest parsed = services.headReader().read(arrived, client);
-        if (HttpUtil.getContentLength(arrived, 0L) > maxBodyBytes()) {
-            throw SizeLimits.tooLarge(maxBodyBytes());
-        }
+        lease.arriveFrom(client.at(""));
+        SiteRouter.SiteChoice choice = services.router().route(arrived);
+        site = choice.site();
+        GatewayRequest parsed = services.headReader().read(arrived, choice.addresses(), client);
         RequestProgress progress = new RequestProgress(client);
         IncomingRequest incoming = new IncomingRequest(arrived, progress, lease);
         request = Optional.of(incoming);
         Executor thisThread = channel.eventLoop();
         progress.reply().whenCompleteAsync((reply, fault) -> onReply(incoming, reply, fault), thisThread);
-        services.dispatcher()
-                .admit(parsed, progress)
-                .thenAcceptAsync(admitted -> onAdmitted(incoming, admitted), thisThread);
+        if (choice.search().isEmpty()) {
+            admitAt(site, incoming, parsed);
+        } else {
+            choice.search()
+                    .get()
+                    .find(parsed, progress)
+                    .thenAcceptAsync(hidden -> admitAt(hidden.orElse(choice.site()), incoming, parsed), thisThread);
+        }
+    }
+
+    private void admitAt(GatewaySite chosen, IncomingRequest incoming, GatewayRequest parsed) {
+        if (!isPresent(incoming) || incoming.progress().reply().isDone()) {
+            return;
+        }
+        site = chosen;
+        site.admit(incoming.head(), parsed, incoming.progress())
+                .thenAcceptAsync(admitted -> onAdmitted(incoming, admitted), channel.eventLoop());
     }
 
     private void onEndOfBody(IncomingRequest incoming) {
         incoming.completeBody();
         enter(ConnectionStage.WORKING);
-        incoming.admitted().ifPresent(services.dispatcher()::work);
+        incoming.admitted().ifPresent(site.dispatcher()::work);
     }
 
     private void onAdmitted(IncomingRequest incoming, AdmittedRequest admitted) {
@@ -208,14 +202,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             return;
         }
         try {
-            incoming.admit(admitted);
+            incoming.admit(admitted, site);
         } catch (HttpProblem noMemory) {
             reply.completeExceptionally(noMemory);
             return;
         }
         gate.admit();
         if (stage == ConnectionStage.WORKING) { // the body has arrived already
-            services.dispatcher().work(admitted);
+            site.dispatcher().work(admitted);
         } else if (HttpUtil.is100ContinueExpected(incoming.head())) {
             writer.writeContinue();
         }
@@ -233,7 +227,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             request.get().dropBody();
             request.get().progress().reply().completeExceptionally(problem);
         } else { // the dispatcher has not seen it, and so does not charge for it
-            services.budgets().chargeWithinBudget(payer(), RequestCharges.REQUEST_MILLIS);
+            site.budgets().chargeWithinBudget(payer(), RequestCharges.REQUEST_MILLIS);
             sendProblem(problem);
         }
     }
@@ -241,7 +235,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     /** A hang-up is not seen without reading, so a stream must end now. Every other stage has a deadline. */
     @Override
     public void onReadingStopped() {
-        if (stage == ConnectionStage.STREAMING) {
+        if (stage.isOpenEnded()) {
             abort();
         }
     }
@@ -257,7 +251,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         incoming.dropBody();
         incoming.progress().dropWork();
-        lease.releaseBytes();
+        if (!(reply instanceof ForwardedBody)) { // which keeps its memory until the other process answers
+            lease.releaseBytes();
+        }
         if (fault != null) {
             sendProblem(HttpProblem.of(fault));
             return;
@@ -267,6 +263,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 beginStream(incoming, stream);
             } else if (reply instanceof Download download) {
                 beginDownload(incoming, download);
+            } else if (reply instanceof ForwardedBody body) {
+                forward(incoming.head(), body.content());
             } else {
                 sendAnswer(incoming, (HttpAnswer) reply);
             }
@@ -288,19 +286,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         if (!isPublic) {
             lease.holdBytes(answer.body().size());
         }
-        if ((isPublic || isLargeAndOpen) && hasAnswered && !services.budgets().allows(payer())) {
+        if ((isPublic || isLargeAndOpen) && hasAnswered && !site.budgets().allows(payer())) {
             writeLate(answer);
         } else {
             write(answer);
         }
     }
 
-    private void sendProblem(HttpProblem problem) {
+    @Override
+    public void sendProblem(HttpProblem problem) {
         GatewayPayer payer = payer();
         lease.settle();
         services.places().countRefusal(payer, problem);
-        if (problem.status() == HttpStatus.TOO_MANY_REQUESTS
-                || !services.budgets().allows(payer)) {
+        if (problem.status() == HttpStatus.TOO_MANY_REQUESTS || !site.budgets().allows(payer)) {
             writeLate(problem.answer());
         } else {
             write(problem.answer());
@@ -314,8 +312,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         lease.settle();
         lease.holdStream();
-        StreamFollower started =
-                new StreamFollower(stream, incoming.admitted().orElseThrow(), channel, lease, services);
+        StreamFollower started = new StreamFollower(
+                stream, incoming.admitted().orElseThrow(), channel, lease, site, services.nanoTime());
         follower = Optional.of(started);
         writer.beginStream(incoming.head(), MediaTypes.EVENT_STREAM, Map.of());
         enter(ConnectionStage.STREAMING);
@@ -332,9 +330,28 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             enter(ConnectionStage.STREAMING);
             return incoming.head().method().equals(HttpMethod.HEAD)
                     ? CompletableFuture.completedFuture(Bytes.EMPTY)
-                    : services.dispatcher().nextPiece(admitted, download);
+                    : site.dispatcher().nextPiece(admitted, download);
         };
         writer.writePieces(pieces, this::abort);
+    }
+
+    private void forward(HttpRequest arrived, Bytes body) {
+        Forwarder.NextHop hop = site.nextHop().orElseThrow();
+        exchange = Optional.of(new ForwardedExchange(channel, arrived, this));
+        enter(ConnectionStage.FORWARDING);
+        hop.forwarder().forward(hop, arrived, body, services.headReader().clientOf(arrived, peer), exchange.get());
+    }
+
+    @Override
+    public void onProgress() {
+        lease.settle();
+        lease.releaseBytes();
+        enter(ConnectionStage.FORWARDING);
+    }
+
+    @Override
+    public boolean mayStayOpen() {
+        return head.filter(HttpUtil::isKeepAlive).isPresent() && !gate.isDiscarding();
     }
 
     private void writeLate(HttpAnswer answer) {
@@ -343,12 +360,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private void write(HttpAnswer answer) {
-        boolean staysOpen = head.filter(HttpUtil::isKeepAlive).isPresent() && !gate.isDiscarding();
+        boolean staysOpen = mayStayOpen();
         enter(ConnectionStage.WRITING);
         writer.write(head, answer, staysOpen, () -> onWritten(staysOpen));
     }
 
-    private void onWritten(boolean staysOpen) {
+    @Override
+    public void onWritten(boolean staysOpen) {
         hasAnswered = true;
         lease.settle();
         lease.releaseBytes();
@@ -369,6 +387,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             incoming.dropBody();
             incoming.progress().end();
         });
+        exchange.ifPresent(ForwardedExchange::cancel);
+        exchange = Optional.empty();
+        site = services.router().front();
         head = Optional.empty();
         request = Optional.empty();
         delayedAnswer = Optional.empty();
@@ -386,7 +407,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         if (!isBeingJudged() && waited.compareTo(ARRIVAL_TIME) >= 0) {
             lease.settle();
         }
-        if (waited.compareTo(timeLimitOfStage()) >= 0) {
+        if (waited.compareTo(stage.timeLimit(services.timeouts(), request)) >= 0) {
             onDeadline();
         } else {
             follower.ifPresent(StreamFollower::wake);
@@ -399,47 +420,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 && request.flatMap(IncomingRequest::admitted).isEmpty();
     }
 
-    private Optional<Hash> submittedTransaction() {
-        return request.flatMap(incoming -> incoming.progress().transaction());
-    }
-
-    private Duration timeLimitOfStage() {
-        GatewayTimeouts timeouts = services.timeouts();
-        boolean isUpload = SizeLimits.isUpload(head) && request.isPresent();
-        return switch (stage) {
-            case READING -> isUpload ? timeouts.upload(request.get().progress().bodySize()) : timeouts.request();
-            case WORKING -> isUpload || submittedTransaction().isPresent() ? timeouts.finality() : timeouts.request();
-            case DELAYING -> PENALTY_DELAY;
-            case LINGERING -> LINGER_TIME;
-            case IDLE, WRITING, STREAMING -> timeouts.idle();
-        };
-    }
-
     private void onDeadline() {
-        long limitMillis = timeLimitOfStage().toMillis();
+        long limitMillis = stage.timeLimit(services.timeouts(), request).toMillis();
         switch (stage) {
             case IDLE -> channel.close();
             case READING ->
                 refuse(new HttpProblem(
                         HttpStatus.REQUEST_TIMEOUT, "TOO_SLOW", "a request must arrive within " + limitMillis + " ms"));
-            case WORKING -> giveUp("no answer within " + limitMillis + " ms");
+            case WORKING -> request.orElseThrow().giveUp("no answer within " + limitMillis + " ms");
             case DELAYING -> write(delayedAnswer.orElseThrow());
-            case WRITING, STREAMING, LINGERING -> abort();
+            case WRITING, STREAMING, FORWARDING, LINGERING -> abort();
         }
     }
 
-    /** A transaction that the node has got may still become final, so its outcome is indeterminate and not a failure. */
-    private void giveUp(String detail) {
-        HttpAnswer answer = submittedTransaction()
-                .map(id -> SubmitRoute.indeterminate(id, detail))
-                .orElseGet(() -> HttpProblem.timeout(detail).answer());
-        request.orElseThrow().progress().reply().complete(answer);
+    @Override
+    public boolean isAt(GatewaySite other) {
+        return site.equals(other);
     }
 
     @Override
     public void abort() {
-        boolean hasUnsentBytes = stage == ConnectionStage.WRITING || stage == ConnectionStage.STREAMING;
-        gate.abort(hasUnsentBytes);
+        gate.abort(/* dropUnsent= */ stage.isSending());
     }
 
     /** Called on the thread of the connection that needs the room of this one. */

@@ -7,9 +7,12 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.routes.SubmitRoute;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.model.Hash;
 
 /**
  * The request of a connection, from the moment that its head has been read. It collects the body, and holds memory for it once
@@ -37,6 +40,11 @@ final class IncomingRequest {
         return progress;
     }
 
+    /** The id of the transaction that it has handed to the node. */
+    Optional<Hash> transaction() {
+        return progress.transaction();
+    }
+
     /** Empty while the {@link Dispatcher} judges the head, and after it has refused. */
     Optional<AdmittedRequest> admitted() {
         return admitted;
@@ -47,8 +55,8 @@ final class IncomingRequest {
      *
      * @throws HttpProblem when that payer has its share of the memory
      */
-    void admit(AdmittedRequest request) {
-        lease.admit(request.request().payer());
+    void admit(AdmittedRequest request, GatewaySite site) {
+        lease.admit(request.request().payer().at(site.ledger()));
         lease.holdBytes(progress.bodySize());
         admitted = Optional.of(request);
     }
@@ -82,6 +90,14 @@ final class IncomingRequest {
     void completeBody() {
         progress.setBody(body.toByteArray());
         dropBody();
+    }
+
+    /** A transaction that the node has got may still become final, so its outcome is indeterminate and not a failure. */
+    void giveUp(String detail) {
+        HttpAnswer answer = transaction()
+                .map(id -> SubmitRoute.indeterminate(id, detail))
+                .orElseGet(() -> HttpProblem.timeout(detail).answer());
+        progress.reply().complete(answer);
     }
 
     /** Frees the buffer of the body. */

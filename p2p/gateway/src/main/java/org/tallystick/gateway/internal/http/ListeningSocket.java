@@ -59,6 +59,11 @@ final class ListeningSocket {
         }
     }
 
+    /** Closes the connections whose present request a site has, and returns when they are closed. */
+    void abortRequestsAt(GatewaySite site) {
+        loops.forEach(loop -> loop.abortRequestsAt(site));
+    }
+
     /** Whether an I/O thread has ended. */
     boolean hasStopped() {
         return loops.stream().anyMatch(ConnectionLoop::hasStopped);

@@ -39,11 +39,14 @@ final class ResponseWriter {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final Channel channel;
-    private final CorsPolicy cors;
+    private final Supplier<CorsPolicy> cors;
     private final Duration keepAlive;
 
-    /** @param keepAlive how long the client is told that it may leave the connection idle */
-    ResponseWriter(Channel channel, CorsPolicy cors, Duration keepAlive) {
+    /**
+     * @param cors gives the policy of the site that has the present request
+     * @param keepAlive how long the client is told that it may leave the connection idle
+     */
+    ResponseWriter(Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive) {
         this.channel = channel;
         this.cors = cors;
         this.keepAlive = keepAlive;
@@ -144,8 +147,8 @@ final class ResponseWriter {
         headers.set("cache-control", headers.get("cache-control", "no-store"));
         headers.set("x-content-type-options", "nosniff");
         if (!mediaType.endsWith("json")) {
-            headers.set("content-security-policy", cors.contentPolicy());
+            headers.set("content-security-policy", cors.get().contentPolicy());
         }
-        head.ifPresent(request -> cors.addHeaders(request, headers));
+        head.ifPresent(request -> cors.get().addHeaders(request, headers));
     }
 }

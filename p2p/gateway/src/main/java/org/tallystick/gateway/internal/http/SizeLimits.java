@@ -21,6 +21,9 @@ final class SizeLimits {
     /** For the signatures and the JSON around the body of a transaction. */
     private static final int ENVELOPE_BYTES = 32 << 10;
 
+    /** For a request whose ledger is not known: what the most generous ledger takes. */
+    static final SizeLimits LARGEST = new SizeLimits(() -> MAX_BODY_BYTES, true);
+
     private final IntSupplier maxTransactionBytes;
     private final boolean hasApplication;
 
@@ -48,7 +51,7 @@ final class SizeLimits {
         return Math.min(HEX_DIGITS_PER_BYTE * maxTransactionBytes.getAsInt() + ENVELOPE_BYTES, MAX_BODY_BYTES);
     }
 
-    /** Whether a request that {@link HeadReader} has read brings files, and so needs more time. */
+    /** Whether a request that has been routed brings files, and so needs more time. */
     static boolean isUpload(Optional<HttpRequest> head) {
         return isDeposit(head) || isJar(head);
     }

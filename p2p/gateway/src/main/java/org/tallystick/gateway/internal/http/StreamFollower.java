@@ -39,14 +39,15 @@ final class StreamFollower {
             AdmittedRequest admitted,
             Channel channel,
             GatewayPlaces.Lease lease,
-            ConnectionServices services) {
+            GatewaySite site,
+            LongSupplier nanoTime) {
         this.stream = stream;
         this.admitted = admitted;
         this.channel = channel;
         this.lease = lease;
-        this.dispatcher = services.dispatcher();
-        this.feed = services.feed();
-        this.nanoTime = services.nanoTime();
+        this.dispatcher = site.dispatcher();
+        this.feed = site.feed().orElseThrow();
+        this.nanoTime = nanoTime;
         this.position = stream.from();
         this.lastReadyAtNanos = nanoTime.getAsLong();
         this.pace = new StreamPace(nanoTime);

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.reply;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class HttpProblem extends RuntimeException {
     private final String reason;
     private final transient Optional<NamedRecord> revert;
     private final transient Map<String, String> headers;
-    private transient Optional<Object> values = Optional.empty(); // of an application; set before the problem is thrown
+    private transient Optional<Object> values = Optional.empty(); // set before the problem is thrown
 
     /** @param reason a constant on which programs can act */
     public HttpProblem(HttpStatus status, String reason, String detail) {
@@ -57,6 +58,13 @@ public final class HttpProblem extends RuntimeException {
 
     public static HttpProblem unauthorized(String reason, String detail) {
         return new HttpProblem(HttpStatus.UNAUTHORIZED, reason, detail);
+    }
+
+    /** For a statement that does not fit the gateway's clock. The client gets that time as a value, and can sign by it. */
+    public static HttpProblem untimely(String reason, String detail, Instant now) {
+        HttpProblem problem = unauthorized(reason, detail + "; the time here is " + now);
+        problem.values = Optional.of(Map.of("time", now.toString()));
+        return problem;
     }
 
     /** @param what completes the sentence "this node has no" */

@@ -43,8 +43,8 @@ public final class ContractRoutes {
     private final DocumentMaker documents;
     /** Used only on the worker of queries. */
     private final QueryDeadline deadline;
-    /** The schemas in force as plain JSON values. Used only on the worker of blocks. */
-    private final Map<SchemaDecoder, Object> schemaJsonCache = new HashMap<>();
+    /** The schemas in force as plain JSON values. Replaced, never changed. */
+    private volatile Map<SchemaDecoder, Object> schemaJsonCache = Map.of();
 
     /** @param patience how long a request waits for a contract's code */
     public ContractRoutes(Ledger ledger, Duration patience) {
@@ -80,14 +80,21 @@ public final class ContractRoutes {
 
     private SchemaList schemaList() throws MalformedException {
         Collection<SchemaDecoder> inForce = ledger.state().schemas().values();
-        schemaJsonCache.keySet().retainAll(inForce);
+        Map<SchemaDecoder, Object> asJson = new HashMap<>(schemaJsonCache);
+        asJson.keySet().retainAll(inForce);
         for (SchemaDecoder decoder : inForce) {
-            if (!schemaJsonCache.containsKey(decoder)) {
+            if (!asJson.containsKey(decoder)) {
                 JsonNode json = JsonText.parse(decoder.schema().toJson());
-                schemaJsonCache.put(decoder, JsonText.valueOf(json));
+                asJson.put(decoder, JsonText.valueOf(json));
             }
         }
-        return new SchemaList(inForce.stream().map(schemaJsonCache::get).toList());
+        schemaJsonCache = asJson;
+        return new SchemaList(inForce.stream().map(asJson::get).toList());
+    }
+
+    /** Frees the schemas that are kept as JSON. Thread-safe. */
+    public void forgetSchemas() {
+        schemaJsonCache = Map.of();
     }
 
     private QueryAnswer query(AuthorizedRequest request)

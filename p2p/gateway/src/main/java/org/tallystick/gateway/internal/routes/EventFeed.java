@@ -10,6 +10,7 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.ReplyJson;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -46,11 +47,16 @@ public final class EventFeed {
      */
     public record StreamPiece(String text, ChainPosition next, boolean isWithheld) {}
 
-    public EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets) {
+    public EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets, CacheShares caches) {
         this.ledger = ledger;
         this.budgets = budgets;
         this.worker = new FairWorker("feed", runtime, budgets);
-        this.cache = new MessageCache(ledger);
+        this.cache = new MessageCache(ledger, caches);
+    }
+
+    /** Frees the kept messages if no stream has asked for any since the last call. Does not block. */
+    public void trim() {
+        cache.trim();
     }
 
     /** The last message of a stream that cannot go on. */

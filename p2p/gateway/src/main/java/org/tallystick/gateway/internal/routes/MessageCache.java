@@ -15,27 +15,36 @@ import org.tallystick.gateway.internal.reply.Documents.RowDocument;
 import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Receipt;
 
-/** Turns final blocks into the messages of streams, once for all readers. Used only on the thread of the {@link EventFeed}. */
+/**
+ * Turns final blocks into the messages of streams, once for all readers. Used by one job of the {@link EventFeed} at a time; only
+ * {@link #trim} may be called beside it.
+ */
 final class MessageCache {
-    private static final long MAX_BYTES = 16 << 20;
     /** The order of a block's rows, so that a position means the same on every node. */
     private static final Comparator<LedgerState.StateEntry> BY_KEY =
             Comparator.comparing(LedgerState.StateEntry::contract).thenComparing(LedgerState.StateEntry::key);
 
     private final Ledger ledger;
     private final DocumentMaker documents;
+    private final CacheShares.CacheShare share;
+
+    // Guarded by this.
     private final Map<KindAndHeight, BlockMessages> cached = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private long cachedBytes;
+    private boolean wasUsedSinceTrim;
+
     /** All cached blocks lead to this position. */
     private ChainPosition history = ChainPosition.startOf(0);
 
     private record KindAndHeight(StreamKind kind, long height) {}
 
-    MessageCache(Ledger ledger) {
+    MessageCache(Ledger ledger, CacheShares caches) {
+        this.share = caches.newShare(CacheShares.CacheKind.MESSAGES);
         this.ledger = ledger;
         this.documents = new DocumentMaker(ledger);
     }
@@ -53,8 +62,7 @@ final class MessageCache {
         try {
             history.requireOn(ledger);
         } catch (HttpProblem lost) {
-            cached.clear();
-            cachedBytes = 0;
+            clear();
         }
         history = ChainPosition.after(head);
     }
@@ -66,7 +74,7 @@ final class MessageCache {
      */
     Optional<BlockMessages> get(StreamKind kind, long height) {
         KindAndHeight key = new KindAndHeight(kind, height);
-        BlockMessages known = cached.get(key);
+        BlockMessages known = lookUp(key);
         if (known != null) {
             return Optional.of(known);
         }
@@ -76,13 +84,37 @@ final class MessageCache {
         return made;
     }
 
-    private void put(KindAndHeight key, BlockMessages messages) {
-        while (cachedBytes > MAX_BYTES) {
+    private synchronized BlockMessages lookUp(KindAndHeight key) {
+        wasUsedSinceTrim = true;
+        return cached.get(key);
+    }
+
+    /** The new block always gets a place, since a reader takes a large one in several pieces. */
+    private synchronized void put(KindAndHeight key, BlockMessages messages) {
+        shrinkToShare();
+        cached.put(key, messages);
+        cachedBytes += messages.estimatedBytes();
+    }
+
+    private void shrinkToShare() {
+        while (share.isExceededBy(cachedBytes)) {
             KindAndHeight leastRecentlyUsed = cached.keySet().iterator().next();
             cachedBytes -= cached.remove(leastRecentlyUsed).estimatedBytes();
         }
-        cached.put(key, messages);
-        cachedBytes += messages.estimatedBytes();
+    }
+
+    private synchronized void clear() {
+        cached.clear();
+        cachedBytes = 0;
+    }
+
+    /** Empties the cache if it has not been used since the last call, and otherwise keeps it within its share. */
+    synchronized void trim() {
+        if (!wasUsedSinceTrim) {
+            clear();
+        }
+        wasUsedSinceTrim = false;
+        shrinkToShare();
     }
 
     private Optional<BlockMessages> fromChanges(long height) {

@@ -30,7 +30,7 @@ import org.tallystick.model.Validator;
 public final class NodeRoutes {
     private final Ledger ledger;
     private final boolean hasApplication;
-    private HttpAnswer genesisAnswer; // null until the first request
+    private volatile Optional<HttpAnswer> genesisAnswer = Optional.empty();
 
     public NodeRoutes(Ledger ledger, boolean hasApplication) {
         this.ledger = ledger;
@@ -86,15 +86,21 @@ public final class NodeRoutes {
         return HttpAnswer.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(text));
     }
 
-    /** Made once: every client asks for it when it connects, and with many contracts it is large. */
-    private synchronized HttpAnswer genesis() {
-        if (genesisAnswer == null) {
+    /** Kept: every client asks for it when it connects, and with many contracts it is large. */
+    private HttpAnswer genesis() {
+        HttpAnswer answer = genesisAnswer.orElseGet(() -> {
             Genesis genesis = ledger.genesis().withoutClasses();
-            genesisAnswer = HttpAnswer.json(
+            return HttpAnswer.json(
                     HttpStatus.OK,
                     new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis)));
-        }
-        return genesisAnswer;
+        });
+        genesisAnswer = Optional.of(answer);
+        return answer;
+    }
+
+    /** Frees the answer that is kept for the genesis. Thread-safe. */
+    public void forgetGenesis() {
+        genesisAnswer = Optional.empty();
     }
 
     private NodeStatus status() {

@@ -119,15 +119,48 @@ public final class PageFiles {
     private final Map<String, URL> sources = new HashMap<>();
     private final Map<FileVariant, HttpAnswer> loaded = new ConcurrentHashMap<>();
 
+    /** Serves the files that are not among the sources, so that the gateways of a port share them. */
+    private final Optional<PageFiles> shared;
+
     private record FileVariant(String file, boolean gzip) {}
 
     /** @throws IllegalArgumentException when a file of the application is missing, or of an unknown type */
     public PageFiles(Optional<WebApplication> application) {
+        this.shared = Optional.empty();
         for (String path : PATHS) {
             String file = fileOf(path);
             sources.put(file, HttpGateway.class.getResource(file.substring(1)));
         }
         application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
+    }
+
+    private PageFiles(Optional<PageFiles> shared, Map<String, URL> ofApplication) {
+        this.shared = shared;
+        ofApplication.forEach(this::addApplicationFile);
+    }
+
+    /** No file at all. */
+    public static PageFiles none() {
+        return new PageFiles(Optional.empty(), Map.of());
+    }
+
+    /**
+     * These files, without another copy of them, and those of an application.
+     *
+     * @throws IllegalArgumentException when a file of the application is missing, or of an unknown type
+     */
+    public PageFiles with(WebApplication application) {
+        return new PageFiles(Optional.of(this), application.files());
+    }
+
+    /** Whether either can stand for the other. Compares texts, since comparing two {@link URL}s can ask a name server. */
+    public boolean hasSameSourcesAs(PageFiles other) {
+        return shared.equals(other.shared)
+                && sources.keySet().equals(other.sources.keySet())
+                && sources.entrySet().stream()
+                        .allMatch(file -> file.getValue()
+                                .toString()
+                                .equals(other.sources.get(file.getKey()).toString()));
     }
 
     private void addApplicationFile(String name, URL source) {
@@ -148,11 +181,15 @@ public final class PageFiles {
     }
 
     boolean has(String path) {
-        return sources.containsKey(fileOf(path));
+        return sources.containsKey(fileOf(path))
+                || (shared.isPresent() && shared.get().has(path));
     }
 
     /** The answer to a request for a path that this class {@linkplain #has has}. */
     HttpAnswer serve(GatewayRequest request) {
+        if (!sources.containsKey(fileOf(request.path()))) {
+            return shared.orElseThrow().serve(request);
+        }
         boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
         HttpAnswer file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
         String tag = file.headers().get("etag");

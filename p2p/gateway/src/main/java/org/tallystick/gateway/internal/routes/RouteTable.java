@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
@@ -14,6 +15,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
 public final class RouteTable {
     private final List<Route> routes;
     private final PageFiles files;
+    private final Function<GatewayRequest, HttpProblem> noSuchPath;
     /** Stands for all files. {@link #match} chooses it, so its path is not used. */
     private final Route fileRoute;
     /** Stands for OPTIONS on any path. The connection adds the CORS headers, which are all that a preflight asks for. */
@@ -28,6 +30,12 @@ public final class RouteTable {
     public record RouteMatch(Route route, GatewayRequest head, Optional<AccessScope> scope) {}
 
     public RouteTable(List<Route> routes, PageFiles files) {
+        this(routes, files, head -> HttpProblem.notFound("such path; /v1/openapi.json lists all"));
+    }
+
+    /** @param noSuchPath makes the problem for a path that is neither a route nor a file */
+    public RouteTable(List<Route> routes, PageFiles files, Function<GatewayRequest, HttpProblem> noSuchPath) {
+        this.noSuchPath = noSuchPath;
         this.routes = List.copyOf(routes);
         this.files = files;
         this.fileRoute = publicRoute("getFile").answer(AnswerFormat.BINARY, request -> files.serve(request.head()));
@@ -75,8 +83,6 @@ public final class RouteTable {
             methods.add("GET");
         }
         onPath.forEach(route -> methods.add(route.method()));
-        return methods.isEmpty()
-                ? HttpProblem.notFound("such path; /v1/openapi.json lists all")
-                : HttpProblem.wrongMethod(List.copyOf(methods));
+        return methods.isEmpty() ? noSuchPath.apply(head) : HttpProblem.wrongMethod(List.copyOf(methods));
     }
 }

@@ -100,25 +100,30 @@ public final class FairWorker implements JobQueue {
 
     private synchronized void wake() {
         if (!running) {
-            thread.execute(this::drain);
+            thread.execute(this::runNext);
             running = true; // only now, as execute fails when memory is short
         }
     }
 
-    private void drain() {
+    /** Each job is a task of its own, so that threads which several ledgers share can serve another in between. */
+    private void runNext() {
+        boolean isStopping = false;
         try {
-            for (Optional<Job<?>> job = nextJob(); job.isPresent(); job = nextJob()) {
-                run(job.get());
+            Optional<Job<?>> job = nextJob();
+            isStopping = job.isEmpty();
+            job.ifPresent(this::run);
+        } finally { // also after an error: a query of a contract can take the whole heap for a moment
+            if (!isStopping) {
+                goOn();
             }
-        } catch (OutOfMemoryError e) { // a query of a contract can take the whole heap for a moment
-            startOver();
-            throw e;
         }
     }
 
-    private synchronized void startOver() {
+    private synchronized void goOn() {
         running = false;
-        wake();
+        if (!paid.isEmpty() || !unpaid.isEmpty()) {
+            wake();
+        }
     }
 
     /** The job whose turn it is. When there is none the worker stops, until a new job or the end of the rest wakes it. */

@@ -9,15 +9,16 @@ import java.util.stream.Stream;
 import org.tallystick.model.AccountId;
 
 /**
- * The party at whose cost a request runs. Everything that a gateway shares is divided among the tiers first, then among the
- * groups of a tier, and last among the clients of a group. So more addresses in one network, or more accounts in one
+ * The party at whose cost a request runs. Everything that a port shares is divided among its ledgers first, then among the
+ * tiers, then among the groups of a tier, and last among the clients of a group. So more addresses in one network, or more accounts in one
  * organisation, gain nothing against other networks and organisations.
  *
+ * @param ledger the name of the ledger on a shared port, for what the port shares; otherwise empty
  * @param tier has room that the other tiers cannot take
  * @param path the groups from the widest to the narrowest, then the client; equally long for all payers of a tier. A name
  *     is unique in its tier
  */
-public record GatewayPayer(Tier tier, List<String> path) {
+public record GatewayPayer(String ledger, Tier tier, List<String> path) {
     /** The prefixes /16, /24 and /32. */
     private static final List<Integer> IPV4_PREFIX_BYTES = List.of(2, 3, 4);
 
@@ -37,6 +38,11 @@ public record GatewayPayer(Tier tier, List<String> path) {
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** A payer within one gateway. */
+    public GatewayPayer(Tier tier, List<String> path) {
+        this("", tier, path);
     }
 
     /** An anonymous client, grouped by the prefixes of its address. */
@@ -78,9 +84,19 @@ public record GatewayPayer(Tier tier, List<String> path) {
         return tier.label() + " " + (isAnonymous() ? client() : widestGroup());
     }
 
+    /**
+     * This payer among those of all ledgers on its port. Anonymous clients together count as one ledger, and divide that share by
+     * ledger again: they choose freely which ledgers they ask, and must not gain by asking many.
+     *
+     * @param name empty on a private port, and for a request that no ledger has taken
+     */
+    public GatewayPayer at(String name) {
+        return isAnonymous() ? within("ledger " + name) : new GatewayPayer(name, tier, path);
+    }
+
     /** The same payer inside one more group, which is wider than its others. */
     GatewayPayer within(String group) {
         List<String> longer = Stream.concat(Stream.of(group), path.stream()).toList();
-        return new GatewayPayer(tier, longer);
+        return new GatewayPayer(ledger, tier, longer);
     }
 }

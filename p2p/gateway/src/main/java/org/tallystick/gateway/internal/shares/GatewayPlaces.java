@@ -16,8 +16,8 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * The connections, streams and memory of a gateway, each in a {@link PlacePool}. Each tier can always get a third of a pool,
- * and each group an equal part of its tier's share.
+ * The connections, streams and memory of a port, each in a {@link PlacePool}. Each ledger can always get an equal part
+ * of a pool, each tier a third of that, and each group an equal part of its tier's share.
  *
  * <p>All room is held through the {@link Lease} of a connection, and a lease ends when its connection closes. So no path can
  * lose a place.
@@ -248,6 +248,18 @@ public final class GatewayPlaces {
                 all.add(series("refusals_total", "Requests refused at a limit", labels, count));
             });
         });
+        return all;
+    }
+
+    /** What the signed-in readers of each ledger on a shared port hold, if they hold any. */
+    public synchronized List<Series> metricsByLedger() {
+        List<Series> all = new ArrayList<>();
+        for (PlacePool pool : pools()) {
+            pool.held().totalsByLedger().forEach((ledger, inUse) -> {
+                Map<String, String> labels = Map.of("resource", pool.resource(), "ledger", ledger);
+                all.add(series("ledger_places", "Places in use by the readers of a ledger", labels, inUse));
+            });
+        }
         return all;
     }
 

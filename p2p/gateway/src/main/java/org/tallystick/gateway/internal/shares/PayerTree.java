@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * Items with an amount each, summed by tier, group and client. A branch exists only while it has an item, so the tree is as
+ * Items with an amount each, summed by ledger, tier, group and client. A branch exists only while it has an item, so the tree is as
  * bounded as its items. Not thread-safe.
  *
  * @param <T> the items
@@ -69,7 +71,7 @@ public final class PayerTree<T> {
     /** The names of the branches from the root to a client. */
     private static List<String> namesOf(GatewayPayer payer) {
         List<String> names = new ArrayList<>(payer.path());
-        names.add(0, payer.tier().name());
+        names.addAll(0, List.of(payer.ledger(), payer.tier().name()));
         return names;
     }
 
@@ -110,18 +112,32 @@ public final class PayerTree<T> {
         return root.total;
     }
 
+    /** The total of a tier at all ledgers. */
     long total(Tier tier) {
-        Branch<T> branch = root.children.get(tier.name());
-        return branch == null ? 0 : branch.total;
+        return root.children.values().stream()
+                .map(ledger -> ledger.children.get(tier.name()))
+                .filter(Objects::nonNull)
+                .mapToLong(branch -> branch.total)
+                .sum();
     }
 
-    /** The total of one of a tier's widest groups. */
+    /** The total of each named ledger that has items. */
+    Map<String, Long> totalsByLedger() {
+        Map<String, Long> totals = new TreeMap<>();
+        root.children.forEach((name, ledger) -> totals.put(name, ledger.total));
+        totals.remove("");
+        return totals;
+    }
+
+    /** The total of one of a tier's widest groups, among the payers without a ledger. */
     long total(Tier tier, String group) {
         return branchOf(tier, group).map(branch -> branch.total).orElse(0L);
     }
 
     private Optional<Branch<T>> branchOf(Tier tier, String group) {
-        return Optional.ofNullable(root.children.get(tier.name())).map(branch -> branch.children.get(group));
+        return Optional.ofNullable(root.children.get(""))
+                .map(unnamed -> unnamed.children.get(tier.name()))
+                .map(branch -> branch.children.get(group));
     }
 
     /** The totals of a payer's tier, of its groups, and last its own. */
@@ -132,7 +148,7 @@ public final class PayerTree<T> {
             branch = branch == null ? null : branch.children.get(name);
             totals.add(branch == null ? 0 : branch.total);
         }
-        return totals;
+        return totals.subList(1, totals.size()); // without its ledger
     }
 
     /** The total of one client, without its neighbours. */
@@ -141,7 +157,7 @@ public final class PayerTree<T> {
         return totals.get(totals.size() - 1);
     }
 
-    /** The oldest item of the largest client in the largest group of the largest tier. The tree must not be empty. */
+    /** The oldest item of the largest client in the largest group of the largest tier and ledger. The tree must not be empty. */
     public T oldestOfLargest() {
         return root.oldestOfLargest();
     }
@@ -152,7 +168,7 @@ public final class PayerTree<T> {
     }
 
     /**
-     * The item that must give way if a payer is to have a further amount: one of a tier, group or client that has more than
+     * The item that must give way if a payer is to have a further amount: one of a ledger, tier, group or client that has more than
      * the payer's own would have then. Empty if the payer would be the largest on every level.
      */
     Optional<T> yieldingTo(GatewayPayer payer, long amount) {

@@ -27,7 +27,8 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
  */
 public final class WorkBudgets {
     private static final Duration TIME_CONSTANT = Duration.ofSeconds(50);
-    private static final int MAX_NAMES_PER_TIER = 20_000;
+    /** A usage below this many allowances counts as none. A full one has faded to it after six minutes. */
+    private static final double NEGLIGIBLE_USAGE = 0.001;
     /**
      * The most that one charge adds to a group, in allowances. It is below a third, so one slow request does not stop its
      * neighbours; with much less, slow requests of ever new clients would never exhaust their group.
@@ -44,18 +45,26 @@ public final class WorkBudgets {
     /** Forgets the least recently used name. A group is used whenever one of its clients is, so it outlasts them. */
     private final Map<Tier, Map<String, Usage>> usages = new EnumMap<>(Tier.class);
 
+    private final Map<Tier, CacheShares.CacheShare> shares = new EnumMap<>(Tier.class);
+
     private record Usage(double allowances, long atNanos) {
         double fadedTo(long nowNanos) {
             return allowances * Math.exp((double) (atNanos - nowNanos) / TIME_CONSTANT.toNanos());
         }
     }
 
-    /** @param millisPerSecond the rate at which one client may cause work */
+    /** Budgets with room of their own for the names of payers. */
     public WorkBudgets(int millisPerSecond, LongSupplier nanoTime) {
+        this(millisPerSecond, nanoTime, CacheShares.alone());
+    }
+
+    /** @param millisPerSecond the rate at which one client may cause work */
+    public WorkBudgets(int millisPerSecond, LongSupplier nanoTime, CacheShares caches) {
         this.millisPerSecond = millisPerSecond;
         this.nanoTime = nanoTime;
         for (Tier tier : Tier.values()) {
             usages.put(tier, new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true));
+            shares.put(tier, caches.newShare(CacheShares.CacheKind.USAGES));
         }
     }
 
@@ -82,7 +91,21 @@ public final class WorkBudgets {
             double groupUsage = usageOf(payer.tier(), group, now) + Math.min(allowances, MAX_GROUP_CHARGE);
             ofTier.put(group, new Usage(groupUsage, now));
         }
-        while (ofTier.size() > MAX_NAMES_PER_TIER) {
+        shrinkToShare(payer.tier());
+    }
+
+    /** Frees the memory of payers that have long been quiet. */
+    public synchronized void forgetFaded() {
+        long now = nanoTime.getAsLong();
+        for (Tier tier : Tier.values()) {
+            usages.get(tier).values().removeIf(usage -> usage.fadedTo(now) < NEGLIGIBLE_USAGE);
+            shrinkToShare(tier);
+        }
+    }
+
+    private void shrinkToShare(Tier tier) {
+        Map<String, Usage> ofTier = usages.get(tier);
+        while (shares.get(tier).isExceededBy(ofTier.size())) {
             String leastRecentlyUsed = ofTier.keySet().iterator().next();
             ofTier.remove(leastRecentlyUsed);
         }

@@ -11,6 +11,7 @@ import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.ReaderSessions.DatedDecision;
 import org.tallystick.gateway.internal.access.ReaderSessions.Session;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.AccountId;
 import org.tallystick.projection.Town;
 
@@ -20,10 +21,10 @@ class ReaderSessionsTest {
 
     @Test
     void aFloodOfSignInsDisplacesOnlyItsOwnSessions() {
-        ReaderSessions sessions = new ReaderSessions();
+        ReaderSessions sessions = new ReaderSessions(CacheShares.alone());
         sessions.put("honest", new Session(STATEMENT, TestRequests.address("198.51.100.1"), Map.of()));
 
-        for (int i = 0; i < ReaderSessions.MAX_SESSIONS; i++) {
+        for (int i = 0; i < CacheShares.CacheKind.SESSIONS.room(); i++) {
             sessions.put("hostile " + i, new Session(STATEMENT, TestRequests.CLIENT, Map.of()));
         }
 

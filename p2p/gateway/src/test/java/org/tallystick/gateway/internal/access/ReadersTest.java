@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.ManualRuntime;
@@ -27,6 +28,7 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -52,7 +54,9 @@ class ReadersTest {
             LocalReaders.of(Town.id(NAMED)),
             Set.of(AccessScope.CLIENT),
             runtime,
-            new WorkBudgets(100, runtime::nanoTime));
+            new WorkBudgets(100, runtime::nanoTime),
+            CacheShares.alone(),
+            SignatureProvider.PORTABLE.verifier());
 
     @BeforeAll
     static void foundNetwork(@TempDir Path directory) {

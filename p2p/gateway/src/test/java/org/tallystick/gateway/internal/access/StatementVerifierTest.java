@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -45,7 +46,8 @@ class StatementVerifierTest {
         return CompletableFuture.completedFuture(keys);
     }));
     private final StatementVerifier verifier = new StatementVerifier(
-            stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)));
+            stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
+            SignatureProvider.PORTABLE.verifier());
 
     private static <T> T stub(Class<T> type, Map<String, Supplier<?>> answers) {
         return type.cast(Proxy.newProxyInstance(

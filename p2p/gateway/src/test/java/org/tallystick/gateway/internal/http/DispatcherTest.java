@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
@@ -24,6 +25,7 @@ import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
@@ -54,7 +56,9 @@ class DispatcherTest {
                     LocalReaders.of(),
                     Set.of(AccessScope.CLIENT),
                     runtime,
-                    budgets), // no test signs in
+                    budgets,
+                    CacheShares.alone(),
+                    SignatureProvider.PORTABLE.verifier()), // no test signs in
             budgets,
             () -> HEAD_HEIGHT,
             runtime);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
@@ -34,6 +36,7 @@ import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
@@ -56,20 +59,32 @@ class HttpConnectionTest {
     /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
     private ConnectionServices services() {
         RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
-        Readers readers =
-                new Readers(/* ledger= */ null, LocalReaders.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
-        CorsPolicy cors = new CorsPolicy(Set.of(), List.of());
-        return new ConnectionServices(
-                new HeadReader(
-                        new GatewayAddresses(List.of(TestRequests.GATEWAY)), cors, new TrustedProxies(List.of())),
-                cors,
+        Readers readers = new Readers(
+                /* ledger= */ null,
+                LocalReaders.of(),
+                Set.of(AccessScope.CLIENT),
+                runtime,
+                budgets,
+                CacheShares.alone(),
+                SignatureProvider.PORTABLE.verifier());
+        GatewaySite site = new GatewaySite(
+                "",
+                new CorsPolicy(Set.of(), List.of()),
                 new SizeLimits(() -> MAX_TRANSACTION_BYTES, false),
-                new GatewayTimeouts(TIMEOUT),
-                places,
                 budgets,
                 new Dispatcher(table, readers, budgets, () -> 0, runtime),
-                /* feed= */ null,
-                runtime::nanoTime);
+                Optional.empty(),
+                Optional.empty());
+        HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
+        return new ConnectionServices(
+                new OnlySite(site), heads, new GatewayTimeouts(TIMEOUT), places, runtime::nanoTime);
+    }
+
+    private record OnlySite(GatewaySite front) implements SiteRouter {
+        @Override
+        public SiteChoice route(HttpRequest head) {
+            return SiteChoice.of(front, new GatewayAddresses(List.of(TestRequests.GATEWAY)).resolve(head));
+        }
     }
 
     private static List<Route> routes() {

@@ -21,6 +21,7 @@ import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
 import org.tallystick.gateway.internal.routes.EventFeed.StreamPiece;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Town;
@@ -34,7 +35,7 @@ class EventFeedTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
-    private final EventFeed feed = new EventFeed(ledger, runtime, budgets);
+    private final EventFeed feed = new EventFeed(ledger, runtime, budgets, CacheShares.alone());
 
     @BeforeAll
     static void makeChain(@TempDir Path directory) {

@@ -1,0 +1,247 @@
+package org.tallystick.gateway;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.tallystick.api.Metrics;
+import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.http.GatewayCertificate;
+import org.tallystick.gateway.internal.http.LedgerAddresses;
+import org.tallystick.gateway.internal.http.PortSettings;
+import org.tallystick.gateway.internal.http.SharedPort;
+import org.tallystick.gateway.internal.http.TrustedProxies;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.LedgerException;
+
+/**
+ * One HTTP port for the gateways of many ledgers, which come and go while it is open. Thread-safe.
+ *
+ * <pre>{@code
+ * try (HttpPort port = HttpPort.listen("127.0.0.1", 8640).open();
+ *         Ledger delft = builder.service(HttpGateway.on(port, "delft")).open()) {
+ *     // http://127.0.0.1:8640/ledgers/delft/
+ * }
+ * }</pre>
+ *
+ * <p>A ledger is at {@code /ledgers/NAME/} below each address of the port, and at its {@linkplain Builder#subdomains subdomain}.
+ * Unless its gateway has made something public, a client that is not one of its readers gets the same answers as for a name that
+ * no ledger has. The port itself answers {@code /health/live}, {@code /health/ready} and, for the operator, {@code /metrics}.
+ */
+public final class HttpPort implements AutoCloseable {
+    private final SharedPort shared;
+    private final boolean isLocal;
+
+    private HttpPort(SharedPort shared, boolean isLocal) {
+        this.shared = shared;
+        this.isLocal = isLocal;
+    }
+
+    /**
+     * Begins a port on an address of this machine. Any but a loopback address needs TLS, and an address or subdomains.
+     *
+     * @param port 0 for any that is free
+     */
+    public static Builder listen(String host, int port) {
+        return new Builder(host, port);
+    }
+
+    /** The address below which the ledgers are: the first that was given, or else the loopback address, or else the domain. */
+    public URI uri() {
+        return shared.uri();
+    }
+
+    /** The address of the socket, with its real port. */
+    public InetSocketAddress listenAddress() {
+        return shared.listenAddress();
+    }
+
+    /**
+     * Says when the connections, streams or memory of the port have been full in the last minute, when it has stopped, and when
+     * its certificate needs attention. These are in no ledger's health, as they tell of the other ledgers.
+     */
+    public List<String> warnings() {
+        return shared.warnings();
+    }
+
+    /** The port's own figures, without those of its ledgers; {@code ledger-core/docs/run/monitor.md} names them. */
+    public List<Metrics.Series> metrics() {
+        return shared.metrics();
+    }
+
+    /** Closes the socket and all connections, and returns when the port's threads have ended. Ledgers stay open. Idempotent. */
+    @Override
+    public void close() {
+        shared.close();
+    }
+
+    SharedPort shared() {
+        return shared;
+    }
+
+    boolean isLocal() {
+        return isLocal;
+    }
+
+    /** The settings of a port. Not thread-safe. */
+    public static final class Builder {
+        private static final int MIN_TOKEN_LENGTH = 16;
+
+        private final String host;
+        private final int port;
+        private final List<URI> addresses = new ArrayList<>();
+        private final List<URI> domains = new ArrayList<>();
+        private final List<TrustedProxies.AddressRange> proxies = new ArrayList<>();
+        private Optional<Supplier<SSLContext>> tls = Optional.empty();
+        private Optional<GatewayCertificate> certificate = Optional.empty();
+        private GatewayLimits limits = GatewayLimits.DEFAULT;
+        private Optional<String> operatorToken = Optional.empty();
+        private BooleanSupplier isReady = () -> true;
+        private Supplier<List<Metrics.Series>> hostMetrics = List::of;
+        private Function<String, Optional<InetSocketAddress>> placement = name -> Optional.empty();
+
+        private Builder(String host, int port) {
+            this.host = Objects.requireNonNull(host, "host");
+            this.port = port;
+        }
+
+        /** As {@link HttpGateway#tls(SSLContext)}. With a {@link #placement} its trust managers check the other processes. */
+        public Builder tls(SSLContext context) {
+            Objects.requireNonNull(context, "context");
+            tls = Optional.of(() -> context);
+            certificate = Optional.empty();
+            return this;
+        }
+
+        /** As {@link HttpGateway#tls(Path, char[])}. */
+        public Builder tls(Path keyStore, char[] password) {
+            char[] copy = password.clone();
+            return tls(keyStore, () -> copy);
+        }
+
+        /** As {@link HttpGateway#tls(Path, Supplier)}. */
+        public Builder tls(Path keyStore, Supplier<char[]> password) {
+            GatewayCertificate opened = GatewayCertificate.open(keyStore, password, SystemRuntime.CLOCK);
+            tls = Optional.of(opened);
+            certificate = Optional.of(opened);
+            return this;
+        }
+
+        /**
+         * Adds an address below which clients reach each ledger as {@code /ledgers/NAME/}. It may have a path prefix.
+         *
+         * @throws IllegalArgumentException as {@link HttpGateway#address}
+         */
+        public Builder address(URI value) {
+            addresses.add(WebOrigins.normalize(value));
+            return this;
+        }
+
+        /**
+         * Gives each ledger a host name, and so an origin of its own in browsers. With {@code https://ledgers.example.org} the
+         * ledger {@code delft} is at {@code https://delft.ledgers.example.org}. A port on loopback also has
+         * {@code NAME.localhost}.
+         *
+         * @throws IllegalArgumentException when it has a path, or an IP address as its host
+         */
+        public Builder subdomains(URI domain) {
+            domains.add(LedgerAddresses.checkedDomain(domain));
+            return this;
+        }
+
+        /** As {@link HttpGateway#trustedProxy}. With a {@link #placement} the other processes are such proxies. */
+        public Builder trustedProxy(String range) {
+            proxies.add(TrustedProxies.AddressRange.parse(range));
+            return this;
+        }
+
+        /** Replaces {@link GatewayLimits#DEFAULT}. All ledgers share the connections; a client has its work at each of them. */
+        public Builder limits(GatewayLimits value) {
+            limits = Objects.requireNonNull(value, "limits");
+            return this;
+        }
+
+        /**
+         * Opens {@code /metrics} to a client that sends this secret as {@code Authorization: Bearer}. It gets the figures of the
+         * port, and those of every ledger with the label {@code ledger}. Without a token that path is closed.
+         *
+         * @throws IllegalArgumentException unless it has at least 16 characters, all printable ASCII without spaces
+         */
+        public Builder operatorToken(String token) {
+            if (token.length() < MIN_TOKEN_LENGTH || !token.matches("[!-~]+")) {
+                throw new IllegalArgumentException("the operator's token needs at least " + MIN_TOKEN_LENGTH
+                        + " characters of printable ASCII, without spaces");
+            }
+            operatorToken = Optional.of(token);
+            return this;
+        }
+
+        /** Decides {@code /health/ready}, which otherwise says only that the port is open. Asked on any thread; must not block. */
+        public Builder readyWhen(BooleanSupplier condition) {
+            isReady = Objects.requireNonNull(condition, "condition");
+            return this;
+        }
+
+        /** Adds the host's own figures to {@code /metrics}. Asked on a thread of the port. */
+        public Builder metrics(Supplier<List<Metrics.Series>> figures) {
+            hostMetrics = Objects.requireNonNull(figures, "figures");
+            return this;
+        }
+
+        /**
+         * Lets clients ask this port for ledgers that other processes have. A request that no ledger here takes is forwarded,
+         * at most once. All those ports need the same addresses, subdomains and kind of certificate, and must trust each other
+         * as proxies; see {@code ledger-core/docs/run/proxy.md}.
+         *
+         * @param processOf gives the HTTP port of the process that a name belongs to, which may be unresolved; empty for this
+         *     process. Asked for each request on any thread; must not block. It should depend on the name alone, also for a name
+         *     that no ledger has: an exception for one ledger can show that it exists
+         */
+        public Builder placement(Function<String, Optional<InetSocketAddress>> processOf) {
+            placement = Objects.requireNonNull(processOf, "processOf");
+            return this;
+        }
+
+        /**
+         * Binds the socket and starts the port's threads. Their number does not depend on the number of ledgers.
+         *
+         * @throws LedgerException when it cannot listen, or lacks TLS or an address beyond loopback; nothing is then left open
+         * @throws IllegalArgumentException when an address has the prefix {@code /ledgers}, or a subdomain as its host
+         */
+        public HttpPort open() {
+            SharedPort.SharingSettings sharing =
+                    new SharedPort.SharingSettings(domains, operatorToken, isReady, hostMetrics, placement);
+            return new HttpPort(SharedPort.open(settings(), sharing), isLocal());
+        }
+
+        boolean isLocal() {
+            return proxies.isEmpty()
+                    && WebOrigins.isLoopback(host)
+                    && Stream.concat(addresses.stream(), domains.stream())
+                            .map(URI::getHost)
+                            .allMatch(WebOrigins::isLoopback);
+        }
+
+        @SuppressWarnings("AddressSelection") // it listens on one address, even if the host has several
+        PortSettings settings() {
+            InetSocketAddress local = new InetSocketAddress(host, port);
+            if (local.isUnresolved()) {
+                throw new LedgerException("the gateway cannot listen on " + host + ": the name is unknown");
+            }
+            boolean isFitForNetwork = tls.isPresent() && !(addresses.isEmpty() && domains.isEmpty());
+            if (!local.getAddress().isLoopbackAddress() && !isFitForNetwork) {
+                throw new LedgerException("a gateway on " + host
+                        + " needs TLS and its public address; give both, or listen on 127.0.0.1");
+            }
+            return new PortSettings(local, tls, certificate, addresses, new TrustedProxies(proxies), limits);
+        }
+    }
+}

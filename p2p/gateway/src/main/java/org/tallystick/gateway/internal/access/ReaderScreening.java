@@ -1,0 +1,127 @@
+package org.tallystick.gateway.internal.access;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.shares.FairWorker;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * Decides whether a hidden ledger knows the reader of a request, without showing a stranger whether there is such a ledger.
+ * Thread-safe, and never blocks its caller.
+ *
+ * <p>The first signature is checked on the port's worker, at the cost of the client's address. For an absent ledger it is checked
+ * against a random chain id, so the work and the charge are the same. Only a client that has the real chain id reaches the ledger,
+ * and {@link #REFUSAL_TIME} covers the time that the ledger then takes.
+ */
+public final class ReaderScreening {
+    /** A statement that needed a check is refused this long after it came, or later if the port is busy. */
+    static final Duration REFUSAL_TIME = Duration.ofMillis(200);
+
+    private final NodeRuntime runtime;
+    private final SignatureVerifier verifier;
+    private final Duration patience;
+    private final FairWorker worker;
+    private final Hash chainIdOfAbsent = randomHash();
+
+    /** A ledger that shows itself only to its readers. Its methods never block. */
+    public interface HiddenLedger {
+        Hash chainId();
+
+        /** Whether it has accepted the statement of a request before, and its account was known at the last check. */
+        boolean remembers(GatewayRequest head);
+
+        /** Whether the account of a request is a member, or may read what it asks for. Fails for a bad statement. */
+        CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress);
+    }
+
+    /** @param patience after which a ledger that has not answered counts as absent */
+    public ReaderScreening(NodeRuntime runtime, WorkBudgets budgets, SignatureVerifier verifier, Duration patience) {
+        this.verifier = verifier;
+        this.runtime = runtime;
+        this.patience = patience;
+        this.worker = new FairWorker("sign-ins", runtime, budgets, Readers.MAX_CHARGE_PER_CHECK);
+    }
+
+    private static Hash randomHash() {
+        byte[] seed = new byte[Hash.SIZE];
+        JdkProvider.random().nextBytes(seed);
+        return Sha256.hash(Bytes.wrap(seed));
+    }
+
+    /** The answer to a stranger. It depends on the request and the clock, and on no ledger. */
+    public HttpProblem refusalOf(GatewayRequest head) {
+        try {
+            timelyStatementOf(head);
+        } catch (HttpProblem problem) {
+            return problem;
+        }
+        return HttpProblem.unauthorized(
+                "UNKNOWN_READER",
+                "no ledger at this address knows this reader; check the address, the chain id and the account");
+    }
+
+    private ReaderStatement timelyStatementOf(GatewayRequest head) {
+        String header = head.headers().find("authorization").orElseThrow(Readers::noStatement);
+        ReaderStatement statement = Readers.parse(header);
+        StatementVerifier.requireInTime(statement, Instant.ofEpochMilli(runtime.wallClockMillis()));
+        return statement;
+    }
+
+    /**
+     * Whether a ledger knows the reader of a request. Never fails.
+     *
+     * @param ledger empty if the request names none that is here
+     * @param isLastResort whether a refusal is the answer, and so must take its time; otherwise another process is asked next
+     */
+    public CompletableFuture<Boolean> screen(
+            GatewayRequest head,
+            RequestProgress progress,
+            Optional<? extends HiddenLedger> ledger,
+            boolean isLastResort) {
+        if (ledger.isPresent() && ledger.get().remembers(head)) {
+            return CompletableFuture.completedFuture(true);
+        }
+        ReaderStatement statement;
+        try {
+            statement = timelyStatementOf(head);
+        } catch (HttpProblem needsNoCheck) {
+            return CompletableFuture.completedFuture(false);
+        }
+        long refuseAtNanos = runtime.nanoTime() + (isLastResort ? REFUSAL_TIME.toNanos() : 0);
+        Hash chainId = ledger.map(HiddenLedger::chainId).orElse(chainIdOfAbsent);
+        return progress.queue(
+                        worker,
+                        head.address(),
+                        () -> StatementVerifier.hasFirstSignatureFor(
+                                verifier, chainId, statement, head.gatewayAddresses()))
+                .thenCompose(isSigned -> isSigned && ledger.isPresent()
+                        ? ask(ledger.get(), head, progress)
+                        : CompletableFuture.completedFuture(false))
+                .exceptionally(fault -> false)
+                .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : refuseAt(refuseAtNanos));
+    }
+
+    private CompletableFuture<Boolean> ask(HiddenLedger ledger, GatewayRequest head, RequestProgress progress) {
+        CompletableFuture<Boolean> answer = ledger.knows(head, progress);
+        NodeRuntime.Scheduled giveUp = runtime.schedule(patience, () -> answer.complete(false));
+        return answer.whenComplete((isKnown, fault) -> giveUp.cancel());
+    }
+
+    private CompletableFuture<Boolean> refuseAt(long nanos) {
+        CompletableFuture<Boolean> refusal = new CompletableFuture<>();
+        runtime.schedule(Duration.ofNanos(Math.max(0, nanos - runtime.nanoTime())), () -> refusal.complete(false));
+        return refusal;
+    }
+}

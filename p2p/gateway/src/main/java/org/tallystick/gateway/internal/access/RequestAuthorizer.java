@@ -1,0 +1,13 @@
+package org.tallystick.gateway.internal.access;
+
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+
+/** Decides who may use a route that is not public. Thread-safe, and never blocks its caller. */
+public interface RequestAuthorizer {
+    /** Completes when the request may read a scope, and otherwise fails with an {@link HttpProblem}. */
+    CompletableFuture<AuthorizedRequest> authorize(GatewayRequest head, RequestProgress progress, AccessScope scope);
+}

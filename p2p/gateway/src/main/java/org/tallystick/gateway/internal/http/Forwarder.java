@@ -1,0 +1,109 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.model.Bytes;
+
+/**
+ * Sends requests to the process that their ledger belongs to. Thread-safe.
+ *
+ * <p>It does not redirect: a statement is signed for the origin that the client has used, and the other process is seldom reachable
+ * from outside. So {@code Host} and target stay as they came, and the other process answers as if it had been asked.
+ */
+final class Forwarder {
+    /** Marks a request that has been forwarded. Such a request is not forwarded again, so no loop can form. */
+    static final String HOP_HEADER = "ledger-forwarded";
+
+    /** What a new connection costs. Clients that hang up would otherwise spend this process's budget for handshakes. */
+    private static final double CONNECTION_MILLIS = 5;
+
+    private static final List<String> HEADERS_OF_ONE_HOP = List.of(
+            "connection", "keep-alive", "proxy-connection", "te", "trailer", "transfer-encoding", "upgrade", "expect");
+
+    private final UpstreamPool pool;
+    private final WorkBudgets budgets;
+
+    /**
+     * Where one request goes.
+     *
+     * @param target as the client sent it, with all prefixes
+     */
+    record NextHop(Forwarder forwarder, InetSocketAddress process, String target) {}
+
+    Forwarder(UpstreamPool pool, WorkBudgets budgets) {
+        this.pool = pool;
+        this.budgets = budgets;
+    }
+
+    /**
+     * Begins to forward a request, on the thread of its connection.
+     *
+     * @param client the address that the other process is to charge
+     * @throws HttpProblem when the request has been forwarded before, or needs a new connection and its client has no budget
+     */
+    void forward(NextHop hop, HttpRequest head, Bytes body, InetAddress client, ForwardedExchange exchange) {
+        if (head.headers().contains(HOP_HEADER)) {
+            throw HttpProblem.busy("the processes of this host do not agree which of them has this name");
+        }
+        EventLoop loop = exchange.loop();
+        Optional<Channel> idle = pool.takeIdle(loop, hop.process());
+        if (idle.isEmpty()) {
+            chargeForConnection(GatewayPayer.of(client));
+        }
+        CompletableFuture<Channel> upstream =
+                idle.map(CompletableFuture::completedFuture).orElseGet(() -> pool.connect(loop, hop.process()));
+        exchange.begin(
+                upstream,
+                () -> requestFor(hop.target(), head, body, client),
+                reusable -> pool.putBack(reusable, hop.process()));
+    }
+
+    private void chargeForConnection(GatewayPayer payer) {
+        if (!budgets.allows(payer)) {
+            throw budgets.exhausted();
+        }
+        budgets.charge(payer, CONNECTION_MILLIS);
+    }
+
+    /** The body gets a length of its own making, so that both processes agree where the request ends. */
+    static FullHttpRequest requestFor(String target, HttpRequest head, Bytes body, InetAddress client) {
+        FullHttpRequest request = new DefaultFullHttpRequest(
+                HttpVersion.HTTP_1_1, head.method(), escaped(target), Unpooled.wrappedBuffer(body.toArray()));
+        HttpHeaders headers = request.headers().set(head.headers());
+        HEADERS_OF_ONE_HOP.forEach(headers::remove);
+        headers.set(HOP_HEADER, "1").set(TrustedProxies.HEADER, NetUtil.toAddressString(client));
+        HttpUtil.setContentLength(request, body.size());
+        return request;
+    }
+
+    /** A target has one character for each byte that the client sent, which Netty would write as UTF-8. */
+    private static String escaped(String target) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < target.length(); i++) {
+            char next = target.charAt(i);
+            if (next > ' ' && next <= '~') {
+                text.append(next);
+            } else {
+                text.append('%').append(HexFormat.of().toHexDigits((byte) next));
+            }
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,62 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.routes.EventFeed;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+
+/**
+ * What answers a request once the port has routed it: the gateway of a ledger, or a part of a shared port. Each part is
+ * thread-safe.
+ *
+ * @param ledger the name of the ledger whose share of the port its requests use; empty for all other sites, and on a private port
+ * @param feed present if it has event streams
+ * @param nextHop present if another process is to answer
+ */
+record GatewaySite(
+        String ledger,
+        CorsPolicy cors,
+        SizeLimits sizes,
+        WorkBudgets budgets,
+        Dispatcher dispatcher,
+        Optional<EventFeed> feed,
+        Optional<Forwarder.NextHop> nextHop) {
+
+    /** A site that belongs to no ledger. It takes the largest bodies that any gateway does. */
+    static GatewaySite ofPort(CorsPolicy cors, WorkBudgets budgets, Dispatcher dispatcher) {
+        return new GatewaySite("", cors, SizeLimits.LARGEST, budgets, dispatcher, Optional.empty(), Optional.empty());
+    }
+
+    /** This site for one request, which another process is to answer. */
+    GatewaySite via(Forwarder.NextHop hop) {
+        return new GatewaySite(ledger, cors, sizes, budgets, dispatcher, feed, Optional.of(hop));
+    }
+
+    /** As {@link Dispatcher#admit}, after it has refused a foreign site, and a body that is announced as too large. */
+    CompletableFuture<AdmittedRequest> admit(HttpRequest head, GatewayRequest parsed, RequestProgress progress) {
+        try {
+            requireAcceptable(head, parsed.gatewayAddresses());
+        } catch (HttpProblem problem) {
+            budgets.chargeWithinBudget(progress.payer(), RequestCharges.REQUEST_MILLIS);
+            progress.reply().completeExceptionally(problem);
+            return CompletableFuture.failedFuture(problem);
+        }
+        return dispatcher.admit(parsed, progress);
+    }
+
+    private void requireAcceptable(HttpRequest head, List<URI> gatewayAddresses) {
+        cors.requireAllowed(head, gatewayAddresses);
+        int maxBodyBytes = sizes.maxBodyBytes(Optional.of(head));
+        if (HttpUtil.getContentLength(head, 0L) > maxBodyBytes) {
+            throw SizeLimits.tooLarge(maxBodyBytes);
+        }
+    }
+}

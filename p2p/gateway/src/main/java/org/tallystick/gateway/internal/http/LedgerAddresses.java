@@ -1,0 +1,142 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.NetUtil;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+
+/**
+ * Reads the name of a ledger from the path or the subdomain of a request. It does not know which ledgers exist, so none of its
+ * answers can tell. Thread-safe.
+ */
+public final class LedgerAddresses {
+    /** The paths of all ledgers begin with this. */
+    static final String PREFIX = "/ledgers/";
+
+    /** A label of the domain name system in lower case, so that a name fits a path and a host alike. */
+    static final String NAME = "[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?";
+
+    private static final Pattern NAME_ALONE = Pattern.compile(NAME);
+    private static final Pattern PATH = Pattern.compile(PREFIX + "(?<name>" + NAME + ")(?:[/?]|$)");
+    private static final Pattern SUBDOMAIN = Pattern.compile("(?<name>" + NAME + ")\\.(?<domain>.+)");
+    private static final String LOCALHOST = "localhost";
+
+    private final GatewayAddresses ofPort;
+    private final List<URI> domains;
+
+    /**
+     * What a request asks for.
+     *
+     * @param ledger empty for the port itself
+     * @param addresses of that ledger, or of the port, that the client can have used
+     */
+    record NamedTarget(Optional<String> ledger, List<URI> addresses) {}
+
+    /**
+     * @param domains each as {@link #checkedDomain} returns it
+     * @throws IllegalArgumentException when an address of the port could be taken for that of a ledger
+     */
+    LedgerAddresses(GatewayAddresses ofPort, List<URI> domains) {
+        this.ofPort = ofPort;
+        this.domains = List.copyOf(domains);
+        for (URI address : ofPort.given()) {
+            if (address.getRawPath().startsWith(PREFIX)
+                    || !subdomainsOf(address.getHost()).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the port cannot have the address " + address + ", as that is the place of a ledger");
+            }
+        }
+    }
+
+    /** @throws IllegalArgumentException when no ledger can have the name */
+    public static String checkedName(String name) {
+        if (!NAME_ALONE.matcher(name).matches()) {
+            throw new IllegalArgumentException("the name of a ledger has 1 to 63 small letters, digits and hyphens,"
+                    + " and no hyphen at an end, unlike \"" + name + "\"");
+        }
+        return name;
+    }
+
+    /** @throws IllegalArgumentException when no name can stand before its host */
+    public static URI checkedDomain(URI domain) {
+        URI normal = WebOrigins.normalize(domain);
+        boolean isIpAddress =
+                NetUtil.isValidIpV4Address(normal.getHost()) || NetUtil.isValidIpV6Address(normal.getHost());
+        if (isIpAddress || !normal.getPath().isEmpty()) {
+            throw new IllegalArgumentException("subdomains need https://DOMAIN[:PORT] without a path, not " + domain);
+        }
+        return normal;
+    }
+
+    /** The address of the port itself. */
+    URI first() {
+        return ofPort.first().orElseGet(() -> domains.get(0));
+    }
+
+    /** The address to tell people: a subdomain if there is one, as browsers keep it apart from the other ledgers. */
+    URI firstOf(String name) {
+        return domains.isEmpty() ? pathOf(name, first()) : subdomainOf(name, domains.get(0));
+    }
+
+    /** Whether a host, given without its port, is that of the port or of a subdomain. */
+    boolean has(String hostName) {
+        return WebOrigins.isLoopback(hostName)
+                || !subdomainsOf(hostName).isEmpty()
+                || ofPort.given().stream().anyMatch(address -> address.getHost().equals(hostName));
+    }
+
+    /**
+     * Checks the {@code Host} of a request, and rewrites its target to a path of the ledger or of the port. Under a subdomain no
+     * other ledger can be reached, or its pages would run with the origin of this one.
+     *
+     * @param hostName of the request, without its port
+     * @throws HttpProblem when the request is for another host, or has to be redirected
+     */
+    NamedTarget resolve(HttpRequest head, String hostName) {
+        List<URI> subdomains = subdomainsOf(hostName);
+        if (!subdomains.isEmpty()) {
+            String name = hostName.substring(0, hostName.indexOf('.'));
+            return new NamedTarget(Optional.of(name), new GatewayAddresses(subdomains).resolve(head));
+        }
+        List<URI> addresses = ofPort.resolve(head);
+        Matcher path = PATH.matcher(head.uri());
+        if (!path.lookingAt()) {
+            return new NamedTarget(Optional.empty(), addresses);
+        }
+        String name = path.group("name");
+        GatewayAddresses.removePrefix(head, PREFIX + name + "/");
+        return new NamedTarget(
+                Optional.of(name),
+                addresses.stream().map(address -> pathOf(name, address)).toList());
+    }
+
+    /** The addresses that have a host as a subdomain; several if a domain has several ports. */
+    private List<URI> subdomainsOf(String hostName) {
+        Matcher parts = SUBDOMAIN.matcher(hostName);
+        if (!parts.matches()) {
+            return List.of();
+        }
+        Stream<URI> localhost =
+                ofPort.loopback().stream().filter(address -> address.getHost().equals(LOCALHOST));
+        return Stream.concat(domains.stream(), localhost)
+                .filter(domain -> domain.getHost().equals(parts.group("domain")))
+                .map(domain -> subdomainOf(parts.group("name"), domain))
+                .toList();
+    }
+
+    private static URI subdomainOf(String name, URI domain) {
+        return URI.create(domain.getScheme() + "://" + name + "." + domain.getRawAuthority());
+    }
+
+    private static URI pathOf(String name, URI address) {
+        String text = address.toString();
+        String withoutSlash = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+        return URI.create(withoutSlash + PREFIX + name + "/");
+    }
+}

@@ -1,0 +1,115 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.api.Metrics.Series;
+import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.TransportException;
+
+/** The socket of a port, with its I/O threads, its places and its certificate. It knows no ledger. Thread-safe. */
+final class PortServer {
+    private final String threadName;
+    private final PortSettings settings;
+    private final NodeRuntime runtime;
+    private final GatewayAddresses addresses;
+    private final GatewayPlaces places;
+    private final ListeningSocket socket;
+    private volatile InetSocketAddress bound;
+
+    /** @param threadName the beginning of the names of its threads, none of which starts yet */
+    PortServer(String threadName, PortSettings settings) {
+        this.threadName = threadName;
+        this.settings = settings;
+        this.runtime = new SystemRuntime(
+                threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIME);
+        this.addresses = new GatewayAddresses(settings.addresses());
+        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
+        this.socket = new ListeningSocket(threadName);
+        this.bound = settings.local();
+    }
+
+    /**
+     * Binds the socket, and accepts connections.
+     *
+     * @throws TransportException when it cannot listen; it is then closed
+     */
+    void listen(SiteRouter router) {
+        ConnectionServices services = new ConnectionServices(
+                router, new HeadReader(settings.proxies()), settings.timeouts(), places, runtime::nanoTime);
+        ConnectionPipeline pipeline = new ConnectionPipeline(services, settings.tls(), runtime);
+        InetSocketAddress local = settings.local();
+        try {
+            socket.open(local, this::onBound, channel -> pipeline.attach(channel, peerOf(channel)));
+        } catch (IOException | RuntimeException e) {
+            close();
+            String address = local.getHostString() + ":" + local.getPort();
+            throw new TransportException("the gateway cannot listen on " + address + ": " + e.getMessage(), e);
+        }
+        settings.certificate().ifPresent(fromFile -> fromFile.watch(threadName));
+    }
+
+    private void onBound(InetSocketAddress address) {
+        bound = address;
+        addresses.listeningOn(address, settings.tls().isPresent());
+    }
+
+    private static InetAddress peerOf(Channel channel) {
+        return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    }
+
+    InetSocketAddress listenAddress() {
+        return bound;
+    }
+
+    GatewayAddresses addresses() {
+        return addresses;
+    }
+
+    /** For work that belongs to no ledger. */
+    NodeRuntime runtime() {
+        return runtime;
+    }
+
+    /** The places in use by the readers of each ledger. */
+    List<Series> placesByLedger() {
+        return places.metricsByLedger();
+    }
+
+    boolean hasStopped() {
+        return socket.hasStopped();
+    }
+
+    /** Closes the connections whose present request a site has, and returns when they are closed. */
+    void abortRequestsAt(GatewaySite site) {
+        socket.abortRequestsAt(site);
+    }
+
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>(places.warnings());
+        if (socket.hasStopped()) {
+            warnings.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
+        }
+        settings.certificate().ifPresent(fromFile -> warnings.addAll(fromFile.warnings()));
+        return warnings;
+    }
+
+    List<Series> metrics() {
+        List<Series> all = new ArrayList<>(places.metrics());
+        settings.certificate().ifPresent(fromFile -> all.addAll(fromFile.metrics()));
+        return all;
+    }
+
+    /** Closes the socket and all connections, and waits for the threads to end. Idempotent. */
+    void close() {
+        settings.certificate().ifPresent(GatewayCertificate::close);
+        List<Thread> ioThreads = socket.close();
+        runtime.close();
+        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN);
+    }
+}

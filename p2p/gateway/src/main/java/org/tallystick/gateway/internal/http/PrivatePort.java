@@ -1,0 +1,79 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import java.net.URI;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics.Series;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.spi.transport.TransportException;
+
+/** A port that has the gateway of one ledger at its root. Thread-safe. */
+public final class PrivatePort implements RunningGateway, SiteRouter {
+    private static final Logger LOG = LoggerFactory.getLogger(PrivatePort.class);
+
+    private final PortServer port;
+    private final GatewayServer gateway;
+
+    private PrivatePort(Ledger ledger, PortSettings portSettings, GatewaySettings settings) {
+        PortCommons commons = new PortCommons(
+                portSettings.limits(),
+                new PageFiles(settings.application()),
+                CacheShares.alone(),
+                SignatureProvider.PORTABLE.verifier());
+        this.gateway = new GatewayServer(ledger, "", settings, commons);
+        this.port = new PortServer(GatewayServer.threadNameOf(ledger), portSettings);
+    }
+
+    /**
+     * Starts a gateway for a node.
+     *
+     * @throws TransportException when it cannot listen; it then leaves no thread behind
+     */
+    public static RunningGateway start(Ledger ledger, PortSettings portSettings, GatewaySettings settings) {
+        PrivatePort started = new PrivatePort(ledger, portSettings, settings);
+        try {
+            started.port.listen(started);
+        } catch (RuntimeException e) {
+            started.gateway.close();
+            throw e;
+        }
+        LOG.info("the gateway is at {}", started.uri());
+        return started;
+    }
+
+    @Override
+    public GatewaySite front() {
+        return gateway.site();
+    }
+
+    @Override
+    public SiteChoice route(HttpRequest head) {
+        return SiteChoice.of(gateway.site(), port.addresses().resolve(head));
+    }
+
+    @Override
+    public URI uri() {
+        return port.addresses().first().orElseThrow();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return port.warnings();
+    }
+
+    @Override
+    public List<Series> metrics() {
+        return port.metrics();
+    }
+
+    @Override
+    public void close() {
+        port.close();
+        gateway.close();
+    }
+}

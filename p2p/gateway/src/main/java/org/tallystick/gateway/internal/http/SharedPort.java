@@ -1,0 +1,279 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Metrics.Series;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.gateway.HttpPort;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.PortRoutes;
+import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.model.LedgerException;
+import org.tallystick.spi.transport.TransportException;
+
+/**
+ * A port with the gateways of many ledgers. Thread-safe.
+ *
+ * <p>Each name has a site for strangers, which follows from the name alone: another process, or the {@link PortSites#standIn}.
+ * A request leaves that site only for a ledger that is public, or that knows its reader. So a hidden ledger and an absent one give
+ * the same answers because the same code gives them.
+ */
+public final class SharedPort implements SiteRouter {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
+    private static final String THREAD_NAME = "tallystick-http-port";
+    private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
+
+    private final PortSettings settings;
+    private final SharingSettings sharing;
+    private final PortServer server;
+    private final LedgerAddresses addresses;
+    private final PageFiles pageFiles = new PageFiles(Optional.empty());
+    private final CacheShares caches = CacheShares.ofSharedPort();
+    private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+    private final PortSites sites;
+    private final Forwarder forwarder;
+
+    // Changed while holding this.
+    private final Map<String, PortTenant> byName = new ConcurrentHashMap<>();
+    private final Map<String, PortTenant> byOwnHost = new ConcurrentHashMap<>();
+    private boolean isClosed;
+
+    /**
+     * What the host has configured beside the {@link PortSettings}; {@link HttpPort.Builder} describes each.
+     *
+     * @param domains below which each ledger has a subdomain
+     */
+    public record SharingSettings(
+            List<URI> domains,
+            Optional<String> operatorToken,
+            BooleanSupplier isReady,
+            Supplier<List<Series>> hostMetrics,
+            Function<String, Optional<InetSocketAddress>> placement) {}
+
+    private SharedPort(PortSettings settings, SharingSettings sharing) {
+        this.settings = settings;
+        this.sharing = sharing;
+        this.server = new PortServer(THREAD_NAME, settings);
+        this.addresses = new LedgerAddresses(server.addresses(), sharing.domains());
+        PortRoutes routes = new PortRoutes(
+                () -> !server.hasStopped(),
+                sharing.isReady(),
+                this::hostMetrics,
+                this::ledgers,
+                sharing.operatorToken());
+        this.sites = new PortSites(settings, server.runtime(), routes, pageFiles, verifier);
+        this.forwarder = new Forwarder(
+                new UpstreamPool(settings, certifiedName(), server.runtime()),
+                sites.front().budgets());
+    }
+
+    /** A name that the certificate of every process with these settings has. */
+    private String certifiedName() {
+        if (!settings.addresses().isEmpty()) {
+            return settings.addresses().get(0).getHost();
+        }
+        return sharing.domains().isEmpty()
+                ? "localhost"
+                : addresses.firstOf("any").getHost();
+    }
+
+    /**
+     * Opens a port without ledgers.
+     *
+     * @throws TransportException when it cannot listen; it then leaves no thread behind
+     */
+    public static SharedPort open(PortSettings settings, SharingSettings sharing) {
+        SharedPort port = new SharedPort(settings, sharing);
+        port.server.listen(port);
+        port.scheduleTrim();
+        LOG.info("the port for HTTP is at {}", port.uri());
+        return port;
+    }
+
+    /** One timer serves all ledgers, so that an idle one needs none. */
+    private void scheduleTrim() {
+        server.runtime().schedule(TRIM_INTERVAL, () -> {
+            scheduleTrim();
+            sites.front().budgets().forgetFaded();
+            byName.values().forEach(tenant -> tenant.gateway.trim());
+        });
+    }
+
+    /**
+     * Serves a ledger from now on.
+     *
+     * @param ownAddresses with host names that only this ledger has
+     * @throws LedgerException when the port is closed, or the name or one of the hosts is taken
+     */
+    public synchronized RunningGateway add(Ledger ledger, String name, List<URI> ownAddresses, GatewaySettings own) {
+        if (isClosed) {
+            throw new LedgerException("the HTTP port is closed");
+        } else if (byName.containsKey(name)) {
+            throw new LedgerException("the HTTP port has a ledger named " + name + " already");
+        }
+        for (URI address : ownAddresses) {
+            if (byOwnHost.containsKey(address.getHost()) || addresses.has(address.getHost())) {
+                throw new LedgerException("the ledger " + name + " cannot have the address " + address
+                        + ": the port or another ledger has that host");
+            }
+        }
+        PageFiles files = own.application().map(this::filesOf).orElse(pageFiles);
+        PortCommons commons = new PortCommons(settings.limits(), files, caches.ofAnother(), verifier);
+        GatewayServer gateway = new GatewayServer(ledger, name, own, commons);
+        PortTenant tenant = new PortTenant(name, gateway, new GatewayAddresses(ownAddresses));
+        byName.put(name, tenant);
+        ownAddresses.forEach(address -> byOwnHost.put(address.getHost(), tenant));
+        return tenant;
+    }
+
+    /** Ledgers with the same application share its files in memory. */
+    private PageFiles filesOf(WebApplication application) {
+        PageFiles wanted = pageFiles.with(application);
+        return byName.values().stream()
+                .map(tenant -> tenant.gateway.files())
+                .distinct()
+                .filter(wanted::hasSameSourcesAs)
+                .findAny()
+                .orElse(wanted);
+    }
+
+    private synchronized void remove(PortTenant tenant) {
+        byName.remove(tenant.name, tenant);
+        byOwnHost.values().removeIf(tenant::equals);
+    }
+
+    /** The gateway of one ledger on this port. */
+    private final class PortTenant implements RunningGateway {
+        final String name;
+        final GatewayServer gateway;
+        final GatewayAddresses ownAddresses;
+
+        PortTenant(String name, GatewayServer gateway, GatewayAddresses ownAddresses) {
+            this.name = name;
+            this.gateway = gateway;
+            this.ownAddresses = ownAddresses;
+        }
+
+        @Override
+        public URI uri() {
+            return ownAddresses.first().orElseGet(() -> addresses.firstOf(name));
+        }
+
+        @Override
+        public List<String> warnings() {
+            return server.hasStopped() ? List.of("The HTTP port has stopped, and answers no client.") : List.of();
+        }
+
+        @Override
+        public List<Series> metrics() {
+            return List.of();
+        }
+
+        @Override
+        public void close() {
+            remove(this);
+            server.abortRequestsAt(gateway.site());
+            gateway.close();
+        }
+    }
+
+    @Override
+    public GatewaySite front() {
+        return sites.front();
+    }
+
+    @Override
+    public SiteChoice route(HttpRequest head) {
+        String hostName = GatewayAddresses.withoutPort(GatewayAddresses.hostOf(head));
+        String wholeTarget = head.uri();
+        PortTenant owner = byOwnHost.get(hostName);
+        if (owner != null) { // no other process knows this host
+            return choose(Optional.of(owner), owner.ownAddresses.resolve(head), Optional.empty());
+        }
+        LedgerAddresses.NamedTarget target = addresses.resolve(head, hostName);
+        if (target.ledger().isEmpty()) {
+            return SiteChoice.of(sites.front(), target.addresses());
+        }
+        String name = target.ledger().get();
+        Optional<GatewaySite> elsewhere = sharing.placement()
+                .apply(name)
+                .map(process -> sites.forwarding().via(new Forwarder.NextHop(forwarder, process, wholeTarget)));
+        return choose(Optional.ofNullable(byName.get(name)), target.addresses(), elsewhere);
+    }
+
+    private SiteChoice choose(Optional<PortTenant> tenant, List<URI> usedAddresses, Optional<GatewaySite> elsewhere) {
+        Optional<GatewayServer> gateway = tenant.map(present -> present.gateway);
+        if (gateway.isPresent() && !gateway.get().isHidden()) {
+            return SiteChoice.of(gateway.get().site(), usedAddresses);
+        } else if (gateway.isEmpty() && elsewhere.isPresent()) {
+            return SiteChoice.of(elsewhere.get(), usedAddresses);
+        }
+        HiddenSiteSearch search = (request, progress) -> sites.screening()
+                .screen(request, progress, gateway, /* isLastResort= */ elsewhere.isEmpty())
+                .thenApply(isKnown -> gateway.filter(hidden -> isKnown).map(GatewayServer::site));
+        return new SiteChoice(elsewhere.orElse(sites.standIn()), usedAddresses, Optional.of(search));
+    }
+
+    public URI uri() {
+        return addresses.first();
+    }
+
+    public InetSocketAddress listenAddress() {
+        return server.listenAddress();
+    }
+
+    public List<String> warnings() {
+        return server.warnings();
+    }
+
+    public List<Series> metrics() {
+        List<Series> all = new ArrayList<>(server.metrics());
+        all.addAll(server.placesByLedger());
+        all.add(new Series(
+                "tallystick_gateway_ledgers",
+                Metrics.MetricType.GAUGE,
+                "Ledgers on the port",
+                "",
+                Map.of(),
+                byName.size()));
+        return all;
+    }
+
+    private List<Series> hostMetrics() {
+        List<Series> all = new ArrayList<>(metrics());
+        all.addAll(sharing.hostMetrics().get());
+        return all;
+    }
+
+    private Map<String, Supplier<List<Series>>> ledgers() {
+        Map<String, Supplier<List<Series>>> figures = new TreeMap<>();
+        byName.forEach((name, tenant) -> figures.put(
+                name, () -> tenant.gateway.ledger().operations().metrics().series()));
+        return figures;
+    }
+
+    /** Closes the socket and all connections, and waits for the port's threads to end. Idempotent. */
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        server.close();
+    }
+}

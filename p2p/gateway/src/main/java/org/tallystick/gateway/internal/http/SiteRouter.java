@@ -1,0 +1,41 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+
+/** Finds the {@link GatewaySite} of each request to a port. Thread-safe, and never blocks. */
+interface SiteRouter {
+    /** The site that charges for handshakes, and answers what cannot be routed. */
+    GatewaySite front();
+
+    /**
+     * Chooses a site, and rewrites the target of the request to a path of that site.
+     *
+     * @throws HttpProblem when the request is for another host, or has to be redirected
+     */
+    SiteChoice route(HttpRequest head);
+
+    /** Looks for the ledger that knows the reader of a request. */
+    interface HiddenSiteSearch {
+        /** Never fails. Empty if the request stays with the site for strangers. */
+        CompletableFuture<Optional<GatewaySite>> find(GatewayRequest request, RequestProgress progress);
+    }
+
+    /**
+     * Where a request goes.
+     *
+     * @param site takes the request, unless the search finds another
+     * @param addresses those that the client can have used, the likeliest first; none for a probe
+     */
+    record SiteChoice(GatewaySite site, List<URI> addresses, Optional<HiddenSiteSearch> search) {
+        static SiteChoice of(GatewaySite site, List<URI> addresses) {
+            return new SiteChoice(site, addresses, Optional.empty());
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.tallystick.gateway.internal.reply.ForwardedBody;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+
+/** The routes of a ledger that another process has. They take every path and judge nothing, since that process does. */
+public final class ForwardedRoutes {
+    private ForwardedRoutes() {}
+
+    public static List<Route> all() {
+        return Stream.of("/", "/{path...}")
+                .flatMap(path -> Stream.of(Route.get(path), Route.post(path)))
+                .map(route -> route.id("forward")
+                        .access(RouteAccess.PUBLIC)
+                        .on(RouteWorker.INLINE)
+                        .answerLater(
+                                AnswerFormat.BINARY,
+                                request -> CompletableFuture.completedFuture(new ForwardedBody(request.takeBytes()))))
+                .toList();
+    }
+}

@@ -1,0 +1,126 @@
+package org.tallystick.gateway.internal.shares;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * One gateway's part of the room for caches on its port. Thread-safe.
+ *
+ * <p>A cache may grow while the room of its kind is free. When that is full, a cache that has more than an equal part must shrink.
+ * So clients of one ledger can push out only that ledger's entries. A cache shrinks when it is next used or trimmed; until then the
+ * caches of a kind can exceed their room together, with a thousand ledgers at most eightfold.
+ */
+public final class CacheShares {
+    /** A shared port has this many times the room of a private one. */
+    private static final int ROOM_OF_SHARED_PORT = 4;
+
+    /** What is cached, with the room that a private port has for it. */
+    public enum CacheKind {
+        /** Bytes of the messages of streams. */
+        MESSAGES(16 << 20),
+        /** Verified statements. */
+        SESSIONS(2_000),
+        /** Clients and groups with a usage of their budget. */
+        USAGES(20_000);
+
+        private final int room;
+
+        CacheKind(int room) {
+            this.room = room;
+        }
+
+        public int room() {
+            return room;
+        }
+    }
+
+    /** The room of one kind. It guards itself and its shares. */
+    private static final class CacheRoom {
+        final long capacity;
+        long total;
+        int holders;
+
+        CacheRoom(long capacity) {
+            this.capacity = capacity;
+        }
+    }
+
+    /** What one cache has of a room. */
+    public static final class CacheShare {
+        private final CacheRoom room;
+        private long size;
+        private boolean isClosed;
+
+        private CacheShare(CacheRoom room) {
+            this.room = room;
+        }
+
+        /** Notes the size of the cache, and says whether it must shrink. Never true for a size of 0. */
+        public boolean isExceededBy(long newSize) {
+            synchronized (room) {
+                if (isClosed) {
+                    return newSize > 0;
+                }
+                resize(newSize);
+                return room.total > room.capacity && size * room.holders > room.capacity;
+            }
+        }
+
+        private void resize(long newSize) {
+            room.total += newSize - size;
+            room.holders += Long.signum(newSize) - Long.signum(size);
+            size = newSize;
+        }
+
+        private void close() {
+            synchronized (room) {
+                resize(0);
+                isClosed = true;
+            }
+        }
+    }
+
+    private final Map<CacheKind, CacheRoom> rooms;
+    private final List<CacheShare> shares = new CopyOnWriteArrayList<>();
+
+    private CacheShares(Map<CacheKind, CacheRoom> rooms) {
+        this.rooms = rooms;
+    }
+
+    /** For a gateway that has a port to itself. */
+    public static CacheShares alone() {
+        return withRoom(1);
+    }
+
+    /** For a shared port, which gives each gateway {@link #ofAnother}. */
+    public static CacheShares ofSharedPort() {
+        return withRoom(ROOM_OF_SHARED_PORT);
+    }
+
+    private static CacheShares withRoom(long factor) {
+        Map<CacheKind, CacheRoom> rooms = new EnumMap<>(CacheKind.class);
+        for (CacheKind kind : CacheKind.values()) {
+            rooms.put(kind, new CacheRoom(factor * kind.room()));
+        }
+        return new CacheShares(rooms);
+    }
+
+    /** The part of another gateway in the same rooms. */
+    public CacheShares ofAnother() {
+        return new CacheShares(rooms);
+    }
+
+    /** The share of one more cache of this gateway. */
+    public CacheShare newShare(CacheKind kind) {
+        CacheShare share = new CacheShare(rooms.get(kind));
+        shares.add(share);
+        return share;
+    }
+
+    /** Gives back the room of all caches of this gateway, for good. */
+    public void close() {
+        shares.forEach(CacheShare::close);
+    }
+}
