@@ -26,6 +26,7 @@ module org.tallystick.core {
     exports org.tallystick.contract.group;
     exports org.tallystick.contract.members;
     exports org.tallystick.contract.registry;
+    exports org.tallystick.contract.staking;
     exports org.tallystick.contract.token;
     exports org.tallystick.crypto;
     exports org.tallystick.model;

@@ -28,7 +28,9 @@ public enum SigningDomain {
     /** An account that reads an attachment through a node that does not hold it. */
     READING("tallystick/fetch"),
     /** The root of a key's derived secrets. Nothing follows, and the signature is never shown. */
-    SECRETS("tallystick/secrt");
+    SECRETS("tallystick/secrt"),
+    /** A node's two keys, which agree to be registered as a candidate for election by stake. */
+    CANDIDACY("tallystick/stake");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

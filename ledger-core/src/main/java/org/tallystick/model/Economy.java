@@ -5,16 +5,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The token of a ledger on which transactions pay fees, and the first terms of those fees. The token is an asset of the
- * contract {@code token} whose issuer has no keys, so its supply stays what the genesis says.
+ * contract {@code token} whose issuer has no keys, so its supply is what the genesis says, less what staking burns.
  *
  * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
  * @param balances 1 to {@link #MAX_BALANCES} first balances, at most 2⁶³ − 1 together; kept in ascending order of account
  * @param fees the first terms; governors can change them
+ * @param staking present if stake elects the validators, and the fees reward them
  */
-public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees) {
+public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees, Optional<Staking> staking) {
     /** The most first balances. */
     public static final int MAX_BALANCES = 10_000;
 
@@ -63,6 +65,63 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees)
         }
     }
 
+    /**
+     * The operator of a validator of the genesis, and its stake. The stake is bonded from the start, and adds to the supply.
+     *
+     * @param commissionPercent the operator's part of the validator's rewards, 0 to 100
+     */
+    public record Founder(AccountId operator, Amount stake, int commissionPercent) {
+        public Founder {
+            Objects.requireNonNull(operator, "operator");
+            Objects.requireNonNull(stake, "stake");
+            FeeTerms.requireWithin("a commission in percent", commissionPercent, 0, 100);
+        }
+    }
+
+    /**
+     * The terms of staking, and the first stakes.
+     *
+     * @param founders one for each validator of the genesis, in their order; each with another operator, and with the
+     *     minimum stake
+     */
+    public record Staking(StakingTerms terms, List<Founder> founders) {
+        public Staking {
+            founders = List.copyOf(founders);
+            FeeTerms.requireWithin("the number of founders", founders.size(), 1, terms.maxValidators());
+            if (founders.stream().map(Founder::operator).distinct().count() < founders.size()) {
+                throw new IllegalArgumentException("each validator needs an operator of its own");
+            }
+            for (Founder founder : founders) {
+                FeeTerms.requireWithin(
+                        "a founder's stake",
+                        founder.stake().units(),
+                        terms.minStake().units(),
+                        Long.MAX_VALUE);
+            }
+        }
+
+        /** The voting powers that follow from the first stakes. */
+        public List<Long> powers() {
+            return ValidatorSet.powersFor(
+                    founders.stream().map(founder -> founder.stake().units()).toList());
+        }
+
+        /** Throws {@link IllegalArgumentException} unless a ledger with stake can begin with this configuration. */
+        void requireFits(LedgerConfig first) {
+            if (first.governance().isEmpty()) {
+                throw new IllegalArgumentException("a ledger with stake needs governors, who upgrade and recover it");
+            }
+            if (!first.validators().powers().equals(powers())) {
+                throw new IllegalArgumentException("each validator needs a founder, and a power that follows from its"
+                        + " stake: " + powers() + ", not " + first.validators().powers());
+            }
+            if (!terms.allows(first.parameters())) {
+                throw new IllegalArgumentException("with these staking terms heartbeat_ms is from 1 to "
+                        + terms.maxHeartbeat().toMillis() + ", and max_resource_limit at least 1000000");
+            }
+        }
+    }
+
     /** Checks the bounds, and sorts the balances. */
     public Economy {
         Objects.requireNonNull(fees, "fees");
@@ -88,6 +147,17 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees)
                 throw new IllegalArgumentException("the first balances add up to more than " + Long.MAX_VALUE);
             }
         }
+        for (Founder founder : staking.map(Staking::founders).orElse(List.of())) {
+            room -= founder.stake().units();
+            if (room < 0) {
+                throw new IllegalArgumentException("balances and stakes add up to more than " + Long.MAX_VALUE);
+            }
+        }
+    }
+
+    /** An economy without staking. */
+    public Economy(String symbol, List<FirstBalance> balances, FeeTerms fees) {
+        this(symbol, balances, fees, Optional.empty());
     }
 
     /** An economy with the {@linkplain FeeTerms#DEFAULT default terms}. */
@@ -99,7 +169,12 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees)
 
     /** The same with other terms. */
     public Economy withFees(FeeTerms terms) {
-        return new Economy(symbol, balances, terms);
+        return new Economy(symbol, balances, terms, staking);
+    }
+
+    /** The same with validators that stake elects; see {@link Staking}. */
+    public Economy withStaking(StakingTerms terms, List<Founder> founders) {
+        return new Economy(symbol, balances, fees, Optional.of(new Staking(terms, founders)));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +57,9 @@ public record Genesis(
 
     /** The contract that a ledger with an economy lists, and no other does. */
     public static final ContractId FEES_CONTRACT = new ContractId("fees");
+
+    /** The contract that a ledger lists if its economy has staking, and no other does. */
+    public static final ContractId STAKING_CONTRACT = new ContractId("staking");
 
     private static final ContractId TOKEN_CONTRACT = new ContractId("token");
 
@@ -130,6 +134,13 @@ public record Genesis(
             requireAtMost(MAX_MEMBER_NODES - validators.size(), nodes, "further nodes in a closed or hybrid network");
         }
         requireContractsOf(economy, contracts);
+        if (economy.flatMap(Economy::staking).isPresent()) {
+            if (!openNetwork) {
+                throw new IllegalArgumentException(
+                        "a ledger with stake is an open network, so that candidates can connect");
+            }
+            economy.get().staking().get().requireFits(new LedgerConfig(validators, parameters, governance));
+        }
         if (governance.isPresent()) {
             Governance.requireRoom(parameters);
             if (validators.size() > Governance.MAX_VALIDATORS) {
@@ -169,6 +180,10 @@ public record Genesis(
         List<ContractId> listed = contracts.stream().map(ContractRef::id).toList();
         if (economy.isPresent() != listed.contains(FEES_CONTRACT)) {
             throw new IllegalArgumentException("a genesis must have both an economy and the contract fees, or neither");
+        }
+        if (economy.flatMap(Economy::staking).isPresent() != listed.contains(STAKING_CONTRACT)) {
+            throw new IllegalArgumentException(
+                    "a genesis must have both staking terms and the contract staking, or neither");
         }
         if (economy.isPresent() && !listed.contains(TOKEN_CONTRACT)) {
             throw new IllegalArgumentException("a genesis with an economy must list the contract token");
@@ -217,9 +232,18 @@ public record Genesis(
                 economy);
     }
 
-    /** For how long a light client relies on the validators of a block; empty where that has no end. */
+    /** The terms and founders of a ledger whose validators are elected by stake. */
+    public Optional<Economy.Staking> staking() {
+        return economy.flatMap(Economy::staking);
+    }
+
+    /**
+     * For how long a light client relies on the validators of a block: two thirds of the unbonding delay, which leaves
+     * time to report them. Empty without staking, where that has no end.
+     */
     public Optional<Duration> trustingPeriod() {
-        return Optional.empty();
+        return staking()
+                .map(staking -> Duration.ofMillis(staking.terms().unbonding().toMillis() * 2 / 3));
     }
 
     /** Whether the ledger has a contract from the start. */
@@ -333,10 +357,34 @@ public record Genesis(
             return contract(GOVERNANCE_CONTRACT, 1).contract(REGISTRY_CONTRACT, 1);
         }
 
-        /** Lets transactions pay fees; lists the contracts {@code fees} and {@code token} too. Not with members. */
+        /**
+         * Lets transactions pay fees; lists the contracts {@code fees} and {@code token} too. Not with members. With staking
+         * it lists {@code staking}, opens the network, gives the validators the powers of their stakes, and sets a heartbeat
+         * of at most an hour if the parameters have none.
+         */
         public Builder economy(Economy value) {
             economy = Objects.requireNonNull(value, "value");
+            if (value.staking().isPresent()) {
+                openNetwork().contract(STAKING_CONTRACT, 1);
+            }
             return contract(FEES_CONTRACT, 1).contract(TOKEN_CONTRACT, 1);
+        }
+
+        private Optional<Economy.Staking> staking() {
+            return Optional.ofNullable(economy).flatMap(Economy::staking);
+        }
+
+        private Parameters firstParameters() {
+            Parameters.Builder first = parameters.toBuilder();
+            if (timeZone != null) {
+                first.timeZone(timeZone);
+            }
+            if (parameters.heartbeatMs() == 0) {
+                staking()
+                        .ifPresent(staking -> first.heartbeat(
+                                Collections.min(List.of(staking.terms().maxHeartbeat(), Duration.ofHours(1)))));
+            }
+            return first.build();
         }
 
         /**
@@ -349,12 +397,16 @@ public record Genesis(
                     network,
                     timestamp.toEpochMilli(),
                     engine,
-                    new ValidatorSet(0, validators, powers),
+                    new ValidatorSet(
+                            0,
+                            validators,
+                            staking()
+                                    .map(Economy.Staking::powers)
+                                    .filter(own -> own.size() == powers.size())
+                                    .orElse(powers)),
                     openNetwork,
                     nodes.stream().sorted().toList(),
-                    timeZone == null
-                            ? parameters
-                            : parameters.toBuilder().timeZone(timeZone).build(),
+                    firstParameters(),
                     contracts.stream()
                             .distinct()
                             .sorted(Comparator.comparing(ContractRef::id))

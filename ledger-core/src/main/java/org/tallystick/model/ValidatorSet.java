@@ -1,5 +1,6 @@
 package org.tallystick.model;
 
+import java.math.BigInteger;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -56,6 +57,23 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
     /** A set in which every validator has the power 1. */
     public ValidatorSet(long epoch, List<Validator> validators) {
         this(epoch, validators, Collections.nCopies(validators.size(), 1L));
+    }
+
+    /**
+     * The powers for positive weights, such as stakes: scaled down to {@link #MAX_POWER} if need be, and in lowest terms.
+     * So equal weights give each validator the power 1.
+     */
+    public static List<Long> powersFor(List<Long> weights) {
+        long largest = weights.stream().mapToLong(Long::longValue).max().orElse(1);
+        int excessBits = Math.max(0, Long.numberOfLeadingZeros(MAX_POWER - 1) - Long.numberOfLeadingZeros(largest));
+        List<Long> scaled = weights.stream()
+                .map(weight -> Math.max(1, weight >> excessBits))
+                .toList();
+        long divisor = scaled.stream()
+                .map(BigInteger::valueOf)
+                .reduce(BigInteger.ZERO, BigInteger::gcd)
+                .longValue();
+        return scaled.stream().map(power -> power / divisor).toList();
     }
 
     /** The number of validators, n. */

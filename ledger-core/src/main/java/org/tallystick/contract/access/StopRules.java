@@ -32,6 +32,7 @@ final class StopRules {
             GovernanceContract.ID.name(),
             AccountsContract.ID.name(),
             "attachments",
+            Genesis.STAKING_CONTRACT.name(),
             Genesis.MEMBERS_CONTRACT.name(),
             Genesis.REGISTRY_CONTRACT.name());
 

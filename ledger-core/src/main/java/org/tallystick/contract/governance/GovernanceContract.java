@@ -252,7 +252,7 @@ public final class GovernanceContract extends RecordContract {
         requireProposal(context);
         long epoch = GovernanceState.storedInForce(context, context.height()).epoch() + 1;
         LedgerConfig previous = decidedWithPowers(context);
-        LedgerConfig next = applyOrRevert(previous, () -> List.of(change));
+        LedgerConfig next = applyOrRevert(previous, () -> List.of(change), context);
         if (!next.parameters().timeZone().equals(previous.parameters().timeZone())) {
             timeZone.set(context, next.parameters().timeZone());
         }
@@ -293,7 +293,9 @@ public final class GovernanceContract extends RecordContract {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
         applyOrRevert(
-                GovernanceState.storedInForce(context, context.height()), proposal::changes); // only to check them
+                GovernanceState.storedInForce(context, context.height()),
+                proposal::changes,
+                context); // only to check them
         drop(context, context.sender());
         OpenProposal open = new OpenProposal(
                 context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
@@ -398,10 +400,12 @@ public final class GovernanceContract extends RecordContract {
     }
 
     /** The configuration after some changes; reverts if they are malformed, do not fit, or do not suit the engine. */
-    private LedgerConfig applyOrRevert(LedgerConfig from, Supplier<List<Change>> changes) throws ContractRevert {
+    private LedgerConfig applyOrRevert(LedgerConfig from, Supplier<List<Change>> changes, CallContext context)
+            throws ContractRevert {
         try {
             LedgerConfig next = ConfigChanges.apply(from, changes.get());
             requirement.accept(next);
+            ConfigChanges.requireFitsStake(from, next, (SystemContext) context);
             return next;
         } catch (IllegalArgumentException e) {
             throw new ContractRevert(new ImpossibleChange());

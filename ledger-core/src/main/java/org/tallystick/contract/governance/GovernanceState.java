@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.StateReader;
 import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.ValidatorSet;
 
 /** What nodes read in the state of the governance contract, and what a genesis and a recovery write there. */
 public final class GovernanceState {
@@ -64,6 +66,20 @@ public final class GovernanceState {
         state.putAll(ofTimeZone(change.config().parameters().timeZone()));
         state.put(SCHEDULED, TABLES.scheduled.encode(new ScheduledChange(change.boundary(), next)));
         return state;
+    }
+
+    /**
+     * Schedules the validators that stake has elected, in the state of the governance contract. The open proposals pass
+     * into the next epoch, or any holder of stake could void them.
+     */
+    public static void elect(CallContext context, LedgerConfig inForce, ValidatorSet next) {
+        of(inForce, new ScheduledChange(context.height() + 1, inForce.with(next)))
+                .forEach(context::put);
+        for (OpenProposal open : proposals(context)) {
+            if (open.proposal().isAlive(inForce.epoch(), context.timestamp())) {
+                TABLES.proposals.put(context, open.proposer(), open.carriedInto(next.epoch()));
+            }
+        }
     }
 
     /** The state that holds a time zone, also in a ledger without governors. UTC needs none at the start. */

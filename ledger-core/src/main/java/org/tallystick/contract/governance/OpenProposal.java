@@ -49,6 +49,17 @@ public record OpenProposal(
                 .count();
     }
 
+    OpenProposal carriedInto(long epoch) {
+        Proposal carried = new Proposal(
+                epoch,
+                proposal.atHeight(),
+                proposal.validUntil(),
+                proposal.calls(),
+                proposal.reason(),
+                proposal.evidence());
+        return new OpenProposal(id, carried, approvals, objections, runsFrom);
+    }
+
     OpenProposal approvedBy(AccountId governor) {
         return new OpenProposal(id, proposal, with(approvals, governor), without(objections, governor), runsFrom);
     }

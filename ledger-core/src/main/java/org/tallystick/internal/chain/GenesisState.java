@@ -15,6 +15,7 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.ConfigCodec;
@@ -24,6 +25,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.FeeRules;
+import org.tallystick.internal.execution.FirstStakes;
 import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -83,6 +85,13 @@ public final class GenesisState {
     private static void putEconomy(Map<HashedKey, Optional<Bytes>> changes, Genesis genesis, Economy economy) {
         Map<AccountId, Amount> balances = new HashMap<>();
         economy.balances().forEach(first -> balances.put(first.account(), first.amount()));
+        if (economy.staking().isPresent()) {
+            economy.staking()
+                    .get()
+                    .founders()
+                    .forEach(founder -> balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus));
+            changes.putAll(FirstStakes.of(genesis));
+        }
         put(changes, TokenContract.ID, TokenBalances.first(FeesContract.asset(economy), economy.symbol(), balances));
         put(changes, FeesContract.ID, FeeRules.first(economy, genesis.timestamp()));
     }

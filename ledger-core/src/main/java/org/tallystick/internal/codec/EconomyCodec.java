@@ -1,6 +1,8 @@
 package org.tallystick.internal.codec;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -10,10 +12,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Economy;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
+import org.tallystick.model.StakingTerms;
 
 /** The canonical encoding of an economy, which ends a genesis that has one. */
 public final class EconomyCodec {
     private static final int MAX_SYMBOL = 32;
+    private static final int MAX_STAKING_BYTES = 8 << 10;
 
     private EconomyCodec() {}
 
@@ -28,7 +32,44 @@ public final class EconomyCodec {
                 .u32(fees.unitsPerByte())
                 .u64(fees.targetUnitsPerSecond())
                 .u64(fees.doublingMs());
-        out.bytes32(Bytes.EMPTY); // the terms of staking
+        out.bytes32(economy.staking().map(EconomyCodec::encode).orElse(Bytes.EMPTY));
+    }
+
+    private static Bytes encode(Economy.Staking staking) {
+        StakingTerms terms = staking.terms();
+        CanonicalWriter out = new CanonicalWriter(256)
+                .u32(terms.maxValidators())
+                .u64(terms.minStake().units())
+                .u64(terms.unbonding().toMillis())
+                .u64(terms.electionInterval().toMillis())
+                .u64(terms.round().toMillis())
+                .u32(terms.maxMissedRounds())
+                .u8(terms.slashPercent())
+                .u32(staking.founders().size());
+        for (Economy.Founder founder : staking.founders()) {
+            out.hash(founder.operator().hash()).u64(founder.stake().units()).u8(founder.commissionPercent());
+        }
+        return out.toBytes();
+    }
+
+    private static Economy.Staking decodeStaking(Bytes encoded) throws MalformedException {
+        CanonicalReader in = CanonicalReader.of(encoded);
+        StakingTerms terms = new StakingTerms(
+                in.u32("most validators", StakingTerms.MAX_VALIDATORS),
+                Amount.of(in.u64("minimum stake")),
+                Duration.ofMillis(in.u64("unbonding delay")),
+                Duration.ofMillis(in.u64("election interval")),
+                Duration.ofMillis(in.u64("time of a round")),
+                in.u32("most missed rounds", Integer.MAX_VALUE),
+                in.u8("percent slashed"));
+        List<Economy.Founder> founders = in.list(
+                in.u32("number of founders", StakingTerms.MAX_VALIDATORS),
+                reader -> new Economy.Founder(
+                        new AccountId(reader.hash("operator")),
+                        Amount.of(reader.u64("stake")),
+                        reader.u8("commission")));
+        in.end("terms of staking");
+        return new Economy.Staking(terms, founders);
     }
 
     public static Economy read(CanonicalReader in) throws MalformedException {
@@ -42,8 +83,9 @@ public final class EconomyCodec {
                 in.u32("units per byte", Integer.MAX_VALUE),
                 in.u64("target"),
                 in.u64("doubling time"));
-        in.bytes32("terms of staking", 0);
-        Economy economy = new Economy(symbol, balances, fees);
+        Bytes staking = in.bytes32("terms of staking", MAX_STAKING_BYTES);
+        Economy economy = new Economy(
+                symbol, balances, fees, staking.size() == 0 ? Optional.empty() : Optional.of(decodeStaking(staking)));
         if (!economy.balances().equals(balances)) {
             throw new MalformedException("the first balances must ascend by account");
         }

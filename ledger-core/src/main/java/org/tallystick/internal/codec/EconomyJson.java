@@ -6,6 +6,7 @@ import static org.tallystick.internal.codec.JsonText.object;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Amount;
@@ -16,6 +17,7 @@ import org.tallystick.model.Economy.FirstBalance;
 /** The member {@code economy} of a genesis text. */
 final class EconomyJson {
     private static final Set<String> ECONOMY = names("symbol", "balances", "fees");
+    private static final Set<String> WITH_STAKING = names("symbol", "balances", "fees", "staking");
     private static final Set<String> BALANCE = names("account", "amount");
     private static final Set<String> FEES =
             names("min_price", "max_price", "units_per_byte", "target_units_per_second", "doubling_ms");
@@ -23,7 +25,7 @@ final class EconomyJson {
     private EconomyJson() {}
 
     static Economy read(JsonNode object) throws MalformedException {
-        Map<String, JsonNode> in = object.object(ECONOMY);
+        Map<String, JsonNode> in = object.object(object.members().containsKey("staking") ? WITH_STAKING : ECONOMY);
         List<FirstBalance> balances = new ArrayList<>();
         for (JsonNode item : in.get("balances").list(Economy.MAX_BALANCES)) {
             Map<String, JsonNode> fields = item.object(BALANCE);
@@ -31,7 +33,9 @@ final class EconomyJson {
                     GenesisJson.account(fields.get("account")), Amount.of(positive(fields.get("amount")))));
         }
         FeeTerms fees = fees(in.get("fees"));
-        return object.make(() -> new Economy(in.get("symbol").text(), balances, fees));
+        Optional<Economy.Staking> staking =
+                in.containsKey("staking") ? Optional.of(StakingJson.read(in.get("staking"))) : Optional.empty();
+        return object.make(() -> new Economy(in.get("symbol").text(), balances, fees, staking));
     }
 
     private static FeeTerms fees(JsonNode object) throws MalformedException {
@@ -60,6 +64,8 @@ final class EconomyJson {
                 "units_per_byte", fees.unitsPerByte(),
                 "target_units_per_second", fees.targetUnitsPerSecond(),
                 "doubling_ms", fees.doublingMs());
-        return object("symbol", economy.symbol(), "balances", balances, "fees", terms);
+        Map<String, Object> all = object("symbol", economy.symbol(), "balances", balances, "fees", terms);
+        economy.staking().ifPresent(staking -> all.put("staking", StakingJson.print(staking)));
+        return all;
     }
 }

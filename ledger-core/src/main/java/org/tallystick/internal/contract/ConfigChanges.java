@@ -3,12 +3,17 @@ package org.tallystick.internal.contract;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.Change.AddValidator;
 import org.tallystick.contract.governance.Change.RemoveValidator;
 import org.tallystick.contract.governance.Change.ReplaceValidator;
 import org.tallystick.contract.governance.Change.SetParameters;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.contract.staking.StakingRecords.CurrentTerms;
+import org.tallystick.contract.staking.StakingRecords.StakeElects;
+import org.tallystick.contract.staking.StakingRecords.UnfitParameters;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -73,6 +78,20 @@ public final class ConfigChanges {
         Governance.requireRoom(config.parameters());
         if (governance(config).find(GovernanceContract.ACCOUNT).isPresent()) {
             throw new IllegalArgumentException("the account of the governors together cannot be a governor");
+        }
+    }
+
+    /** On a ledger with stake, reverts a change of the validators, and parameters that do not fit the terms. */
+    public static void requireFitsStake(LedgerConfig before, LedgerConfig after, SystemContext context)
+            throws ContractRevert {
+        if (!context.hasCall(StakingContract.ID.name(), "")) {
+            return;
+        }
+        if (!before.validators().validators().equals(after.validators().validators())) {
+            throw new ContractRevert(new StakeElects()).from(StakingContract.ID);
+        }
+        if (!context.query(new CurrentTerms()).allows(after.parameters())) {
+            throw new ContractRevert(new UnfitParameters()).from(StakingContract.ID);
         }
     }
 

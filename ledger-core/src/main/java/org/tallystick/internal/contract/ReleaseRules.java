@@ -8,7 +8,8 @@ public final class ReleaseRules {
     public static final int MAX_VERSIONS = 1_000;
 
     /** The built-in contracts that a ledger has from its genesis or never. */
-    private static final List<String> FROM_GENESIS = List.of("batch", "fees", "governance", "members", "registry");
+    private static final List<String> FROM_GENESIS =
+            List.of("batch", "fees", "governance", "members", "registry", "staking");
 
     /** A ledger may add these later, but then they too change only with the protocol. */
     private static final List<String> ADDED_ONCE = List.of("access", "accounts", "approvals", "attachments", "token");

@@ -43,6 +43,9 @@ public interface SystemContext extends CallContext {
      */
     void moveTokens(AccountId from, AccountId to, Amount amount);
 
+    /** This context on the state of another contract; for {@code staking}, which burns tokens and schedules epochs. */
+    CallContext stateOf(ContractId other);
+
     /** Whether the transaction makes this call itself, and not through another contract. */
     boolean isOutermost();
 

@@ -15,10 +15,14 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.EvidenceVerifier;
 
 /** The contracts of the library. They have no state of their own, so all nodes of a JVM share them. */
 public final class BuiltInContracts {
@@ -28,13 +32,17 @@ public final class BuiltInContracts {
     static final BatchContract BATCH = new BatchContract();
     static final FeesContract FEES = new FeesContract();
     static final MembersContract MEMBERS = new MembersContract();
+
+    /** Reads the state and encodes calls. A node executes with its own, which knows the engine. */
+    public static final StakingContract STAKING = new StakingContract();
+
     static final TokenContract TOKEN = new TokenContract();
 
     /** Apart from the next, since it calls contracts that need the brake. */
     private static final ApprovalsContract APPROVALS = new ApprovalsContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, FEES, MEMBERS, new RegistryContract(), TOKEN);
+            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, FEES, MEMBERS, new RegistryContract(), STAKING, TOKEN);
 
     private static final Map<ContractId, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // of those that a ledger has listed
@@ -64,6 +72,20 @@ public final class BuiltInContracts {
                         Bytes.utf8(contract.codec().schema().withoutLabels().toJson()))
                 .findFirst()
                 .orElse(Bytes.EMPTY);
+    }
+
+    /** The contract {@code staking} that takes the evidence of an engine. */
+    public static StakingContract staking(ConsensusEngine engine) {
+        EvidenceVerifier verifier = engine.evidenceVerifier();
+        return new StakingContract((evidence, validators, signatures) ->
+                evidence.engine().equals(engine.name()) && verifier.proves(evidence, validators, signatures));
+    }
+
+    /** Those with which a node executes a ledger. */
+    public static List<RecordContract> of(Genesis genesis, ConsensusEngine engine) {
+        return with(new GovernanceContract(config -> engine.require(config.validators(), config.parameters()))).stream()
+                .map(contract -> contract.equals(STAKING) && genesis.staking().isPresent() ? staking(engine) : contract)
+                .toList();
     }
 
     /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */

@@ -11,8 +11,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.EncodedCall;
@@ -34,6 +33,7 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
@@ -175,6 +175,14 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public CallContext stateOf(ContractId other) {
+        if (!contract.equals(StakingContract.ID)) {
+            throw new IllegalStateException("only the contract " + StakingContract.ID + " changes the state of others");
+        }
+        return new ContractCallContext(this, other, state);
+    }
+
+    @Override
     public boolean isOutermost() {
         return caller.isEmpty();
     }
@@ -259,12 +267,7 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public boolean hasCall(String name, String call) {
-        return contracts.byId().values().stream()
-                .filter(candidate -> candidate.id().name().equals(name))
-                .anyMatch(candidate -> call.isEmpty()
-                        || candidate.asRecords().stream()
-                                .flatMap(records -> records.codec().schema().calls().stream())
-                                .anyMatch(known -> known.type().name().equals(call)));
+        return contracts.hasCall(name, call);
     }
 
     @Override
@@ -362,21 +365,13 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
-        return codec().accept(signed, this);
+        return contracts.codecOf(contract).accept(signed, this);
     }
 
     @Override
     public void emit(Event event) {
-        ContractEvent encoded = codec().encode(event);
+        ContractEvent encoded = contracts.codecOf(contract).encode(event);
         emit(encoded.name(), encoded.data());
-    }
-
-    private ContractCodec codec() {
-        return contracts
-                .find(contract)
-                .flatMap(Contract::asRecords)
-                .orElseThrow(() -> new IllegalStateException("contract " + contract + " is no RecordContract"))
-                .codec();
     }
 
     @Override

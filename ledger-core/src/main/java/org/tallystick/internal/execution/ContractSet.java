@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
@@ -119,6 +120,23 @@ public record ContractSet(
     /** The contract with an id, or empty when the ledger lists none. */
     public Optional<Contract<?>> find(ContractId id) {
         return Optional.ofNullable(byId.get(id));
+    }
+
+    /** Whether there is a contract of a name with a call of a name; the empty name stands for any call. */
+    boolean hasCall(String name, String call) {
+        return byId.values().stream()
+                .filter(candidate -> candidate.id().name().equals(name))
+                .anyMatch(candidate -> call.isEmpty()
+                        || candidate.asRecords().stream()
+                                .flatMap(records -> records.codec().schema().calls().stream())
+                                .anyMatch(known -> known.type().name().equals(call)));
+    }
+
+    /** The codec of a contract that is written with records. */
+    ContractCodec codecOf(ContractId id) {
+        return find(id).flatMap(Contract::asRecords)
+                .orElseThrow(() -> new IllegalStateException("contract " + id + " is no RecordContract"))
+                .codec();
     }
 
     boolean has(ContractId id) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
@@ -71,8 +70,7 @@ public record NodeConfig(
             SignatureProvider signatures,
             SyncLimits syncLimits,
             Clock clock) {
-        List<Contract<?>> all = List.copyOf(BuiltInContracts.with(
-                new GovernanceContract(config -> engine.require(config.validators(), config.parameters()))));
+        List<Contract<?>> all = List.copyOf(BuiltInContracts.of(genesis, engine));
         return new NodeConfig(
                 genesis,
                 identity.nodeKey(),

@@ -367,7 +367,6 @@ public final class NodeFactory {
 
     private void announceBlocks() {
         BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
-
         owner.recent().restart(chain);
         committer.onInstalled(() -> {
             owner.recent().restart(chain);
@@ -468,6 +467,7 @@ public final class NodeFactory {
                 new CallbackDispatcher(owner.callbacks()),
                 changes);
         parts.takeCare();
+        StakingDuties.start(parts, driver::status);
         if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }

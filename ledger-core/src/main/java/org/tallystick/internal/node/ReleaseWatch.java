@@ -3,7 +3,6 @@ package org.tallystick.internal.node;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.Call;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
@@ -26,15 +23,12 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.state.StateReads;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 
@@ -46,7 +40,6 @@ final class ReleaseWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
     private static final long SAMPLE_MS = 60_000;
     private static final long RETRY_MS = 2_000;
-    private static final long VALID_MS = 30_000;
 
     private final CarriedContracts contracts;
     private final FinalChain chain;
@@ -184,7 +177,9 @@ final class ReleaseWatch {
                 for (Signer key : keys) {
                     if (validators.indexOf(key.publicKey()).isPresent()
                             && carries != progress.carriers().contains(key.publicKey())) {
-                        Transaction body = transaction(view, key, new RegistryContract.Announce(release, carries));
+                        Bytes call = RegistryState.encode(new RegistryContract.Announce(release, carries));
+                        Transaction body =
+                                ValidatorCalls.of(view, key.publicKey(), RegistryContract.ID, call, clock.now());
                         return CompletableFuture.supplyAsync(() -> TransactionCodec.sign(body, List.of(key)), thread)
                                 .thenCompose(signed -> admission.submit(signed, Optional.empty()))
                                 .thenApply(SubmitResult::resultOrThrow);
@@ -193,17 +188,5 @@ final class ReleaseWatch {
             }
             return CompletableFuture.completedFuture(Bytes.EMPTY);
         }
-    }
-
-    private Transaction transaction(ChainView view, Signer key, Call<?> call) {
-        AccountId account = AccountCodec.idOf(key.publicKey());
-        Parameters limits = view.head().epochInfo().config().parameters();
-        return Transaction.builder(view.head().header().chainId(), account)
-                .place(0, AccountValidator.nextSequence(view::state, account, 0))
-                .validUntil(
-                        Instant.ofEpochMilli(clock.now() + Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2)))
-                .call(RegistryContract.ID, RegistryState.encode(call))
-                .resourceLimit(limits.maxResourceLimit())
-                .build();
     }
 }

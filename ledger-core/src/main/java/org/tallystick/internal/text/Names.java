@@ -66,7 +66,8 @@ public final class Names {
         }
     }
 
-    private static String skeleton(String name) {
+    /** The same text for all names that look alike. */
+    public static String skeleton(String name) {
         StringBuilder shapes = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             char shape = shapeOf(name.charAt(i));

@@ -61,7 +61,8 @@ import org.tallystick.testkit.MockSigner;
 /** What is left to an account after its removal from a closed network, and to one that was never admitted. */
 class RemovalTest {
     private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract()).stream()
-            .filter(contract -> !contract.id().equals(Genesis.FEES_CONTRACT))
+            .filter(contract ->
+                    !List.of(Genesis.FEES_CONTRACT, Genesis.STAKING_CONTRACT).contains(contract.id()))
             .toList();
 
     private final Genesis genesis = founding().closedNetwork().build();

@@ -103,8 +103,8 @@ final class SharedLedger implements AutoCloseable {
         SoloLedger solo = new SoloLedger().contract(shelf).limits(limits);
         List.of(further).forEach(solo::contract);
         BuiltInContracts.with(new GovernanceContract()).stream()
-                .filter(contract ->
-                        !List.of("fees", "token").contains(contract.id().name()))
+                .filter(contract -> !List.of("fees", "staking", "token")
+                        .contains(contract.id().name()))
                 .forEach(solo::contract);
         Governor governor = new Governor(
                 "chair", id(GOVERNOR), PrivateKey.fromSeed(new byte[32]).publicKey());

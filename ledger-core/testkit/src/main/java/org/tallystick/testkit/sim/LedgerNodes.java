@@ -8,8 +8,10 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.sync.SyncLimits;
@@ -49,6 +51,10 @@ public final class LedgerNodes implements SimNodes {
         SimContracts.further().stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
+        if (parts.genesis().staking().isPresent()) {
+            contracts.replaceAll(contract ->
+                    contract.id().equals(StakingContract.ID) ? BuiltInContracts.staking(engine.engine()) : contract);
+        }
         return SoloLedger.open(
                 new NodeConfig(
                         parts.genesis(),

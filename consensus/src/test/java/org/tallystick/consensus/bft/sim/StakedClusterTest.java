@@ -1,0 +1,187 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.staking.StakingRecords.Bond;
+import org.tallystick.contract.staking.StakingRecords.CandidateOf;
+import org.tallystick.contract.staking.StakingRecords.Claim;
+import org.tallystick.contract.staking.StakingRecords.Overview;
+import org.tallystick.contract.staking.StakingRecords.Profile;
+import org.tallystick.contract.staking.StakingRecords.Resume;
+import org.tallystick.contract.staking.StakingRecords.Standing;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.sim.SimCaller;
+import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.sim.SimStaking;
+
+/** Whole clusters whose validators are elected by stake. Tests make only the calls of people; the nodes do the rest. */
+class StakedClusterTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long STAKE = 1_000_000;
+    private static final SimCrypto CRYPTO = SimCrypto.MOCK;
+
+    private SimCluster cluster;
+    private SimCaller caller;
+
+    private void start(int observers, String... byzantine) {
+        SimCluster.Shape shape =
+                new SimCluster.Shape(4, observers, 0, List.of(byzantine), Scenario.parameters(500, 2_000, 100), "bft");
+        cluster =
+                SimStaking.cluster(shape, CRYPTO, SimRuns.nodes(), 33, SimStaking.TERMS, Collections.nCopies(4, STAKE));
+        caller = new SimCaller(cluster);
+        cluster.startAll();
+        cluster.run(2 * SECOND);
+    }
+
+    @AfterEach
+    void nothingWasViolated() {
+        assertThat(cluster.checks().violations()).isEmpty();
+    }
+
+    private static AccountId operator(int machine) {
+        return SimStaking.operatorId(CRYPTO, machine);
+    }
+
+    private void call(Signer key, Call<?> call) {
+        assertThat(caller.call(key, call).get(0).outcome()).isInstanceOf(Outcome.Succeeded.class);
+    }
+
+    private void asOperator(int machine, Call<?> call) {
+        call(SimStaking.operator(CRYPTO, machine), call);
+    }
+
+    /** Any paid call gives the validators something to share. */
+    private void payAFee() {
+        call(CRYPTO.account(0), new Claim(operator(1)));
+    }
+
+    private Profile profile(int machine) {
+        return caller.query(new CandidateOf(operator(machine))).orElseThrow();
+    }
+
+    private ValidatorSet validators() {
+        return cluster.machine(1).ledger().config().validators();
+    }
+
+    private long powerOf(int machine) {
+        OptionalInt seat = validators().indexOf(cluster.nodeOf(machine));
+        return seat.isPresent() ? validators().power(seat.getAsInt()) : 0;
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertThat(cluster.runUntil(condition, 60 * SECOND))
+                .as(
+                        "validators %s, violations %s",
+                        validators(), cluster.checks().violations())
+                .isTrue();
+    }
+
+    private void assertFallsIdle() {
+        cluster.run(25 * SECOND);
+        long height = cluster.checks().head();
+        cluster.run(30 * SECOND);
+        assertThat(cluster.checks().head()).isEqualTo(height);
+    }
+
+    @Test
+    void aNewcomerIsElectedVotesAtOnceAndGetsItsFullPowerLater() {
+        start(1);
+        asOperator(4, SimStaking.register(cluster, 4, 3 * STAKE));
+
+        await(() -> powerOf(4) > 0);
+        assertThat(4 * powerOf(4)).isLessThanOrEqualTo(validators().totalPower());
+        cluster.run(SECOND);
+        assertThat(cluster.machine(4).ledger().health())
+                .isEqualTo(new Health.Running(Health.Role.VALIDATOR, List.of()));
+
+        await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 1L, 3L)));
+        assertFallsIdle();
+        assertThat(validators().epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void aRichCandidateWhoseNodeIsDownIsNeverElected() {
+        start(1);
+        cluster.crash(4);
+        asOperator(4, SimStaking.register(cluster, 4, 100 * STAKE));
+
+        assertFallsIdle();
+
+        assertThat(validators().epoch()).isZero();
+        assertThat(profile(4).candidate().standing()).isEqualTo(Standing.SUSPENDED);
+    }
+
+    @Test
+    void aRichNewcomerThatFailsRightAfterItsElectionDoesNotStallTheLedger() {
+        start(1);
+        asOperator(4, SimStaking.register(cluster, 4, 100 * STAKE));
+        await(() -> powerOf(4) > 0);
+
+        cluster.crash(4);
+
+        await(() -> powerOf(4) == 0);
+        payAFee();
+    }
+
+    @Test
+    void anAbsenteeEarnsNothingIsSuspendedAndComesBack() {
+        start(0);
+        cluster.crash(0);
+        asOperator(2, new Bond(operator(0), Amount.of(10 * STAKE)));
+
+        await(() -> powerOf(0) == 0);
+        assertThat(profile(0).candidate().standing()).isEqualTo(Standing.SUSPENDED);
+        assertThat(profile(0).earned()).isEqualTo(Amount.ZERO);
+        assertThat(profile(0).stake()).isEqualTo(Amount.of(11 * STAKE));
+
+        cluster.start(0);
+        asOperator(0, new Resume());
+        await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 11L)));
+    }
+
+    @Test
+    void aValidatorWhoseVotesAlwaysComeTooLateIsNotAbsent() {
+        start(0);
+        for (int other = 1; other < 4; other++) {
+            cluster.network().link(0, other).addDelay(SECOND / 4, 0);
+            cluster.network().link(other, 0).addDelay(SECOND / 4, 0);
+        }
+
+        for (int i = 0; i <= SimStaking.TERMS.maxMissedRounds(); i++) {
+            asOperator(1, new Bond(operator(1), Amount.of(1)));
+            cluster.run(5 * SECOND);
+            assertThat(profile(0).candidate().missedRounds()).isZero();
+        }
+
+        assertThat(caller.query(new Overview()).burned()).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
+    void anEquivocatorIsReportedByTheNodesAndLosesStakeAndSeat() {
+        start(0, "equivocating");
+        for (int i = 0; i < 100 && cluster.checks().convictions() == 0; i++) {
+            payAFee();
+        }
+        assertThat(cluster.checks().convictions()).isPositive();
+
+        await(() -> powerOf(0) == 0);
+
+        assertThat(profile(0).candidate().standing()).isEqualTo(Standing.CONVICTED);
+        assertThat(profile(0).stake()).isEqualTo(Amount.of(STAKE * 9 / 10));
+        assertFallsIdle();
+    }
+}

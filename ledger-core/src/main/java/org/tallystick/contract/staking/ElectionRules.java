@@ -1,0 +1,133 @@
+package org.tallystick.contract.staking;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.staking.SeatElection.Contender;
+import org.tallystick.contract.staking.StakingRecords.Candidate;
+import org.tallystick.contract.staking.StakingRecords.Elected;
+import org.tallystick.contract.staking.StakingRecords.Era;
+import org.tallystick.contract.staking.StakingRecords.Round;
+import org.tallystick.contract.staking.StakingRecords.Seat;
+import org.tallystick.contract.staking.StakingRecords.Standing;
+import org.tallystick.contract.staking.StakingRecords.Suspended;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/** What a closed round means for the validators: absence is counted, and an election may begin an epoch. */
+record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
+
+    /** Counts a miss for each validator and called candidate that did not sign, and suspends those with too many. */
+    void countAbsence(Round round, SystemContext context) {
+        List<PublicKey> validators = context.config().validators().validators().stream()
+                .map(Validator::key)
+                .toList();
+        boolean validatorMissed = countAbsence(validators, round, context);
+        boolean candidateMissed = countAbsence(round.called(), round, context);
+        tables.hadAbsentees().set(context, validatorMissed || candidateMissed);
+    }
+
+    private boolean countAbsence(List<PublicKey> expected, Round round, CallContext context) {
+        int maxMissed = tables.terms(context).maxMissedRounds();
+        List<AccountId> suspended = new ArrayList<>();
+        boolean anyMissed = false;
+        for (PublicKey key : expected) {
+            Optional<StateMap.Entry<AccountId, Candidate>> found =
+                    roll.withKey(context, key).filter(entry -> entry.value().standing() == Standing.GOOD);
+            if (found.isEmpty()) {
+                continue;
+            }
+            AccountId operator = found.get().key();
+            Candidate candidate = found.get().value();
+            int missed = round.signers().contains(key) ? 0 : Math.min(candidate.missedRounds(), maxMissed - 1) + 1;
+            anyMissed |= missed > 0;
+            if (missed == maxMissed) {
+                roll.update(context, operator, candidate.with(Standing.SUSPENDED, missed));
+                suspended.add(operator);
+            } else if (missed != candidate.missedRounds()) {
+                tables.candidates().put(context, operator, candidate.with(Standing.GOOD, missed));
+            }
+        }
+        if (!suspended.isEmpty()) {
+            context.emit(new Suspended(suspended));
+        }
+        return anyMissed;
+    }
+
+    /** From when an election may end the latest era; it must have begun. */
+    Instant nextElection(StateReader state) {
+        Optional<Instant> began = eras.latest(state).value().began();
+        return began.map(time -> time.plus(tables.terms(state).electionInterval()))
+                .orElse(Instant.MAX);
+    }
+
+    /**
+     * Begins an epoch if the seats change, or stake waits for the end of the era. Without any contender the validators stay.
+     * The election is put off while those who signed would be no quorum: it would stall the ledger.
+     */
+    void elect(Round round, SystemContext context) {
+        Era era = eras.latest(context).value();
+        List<Seat> seats = SeatElection.elect(
+                era.seats(),
+                contenders(era, round, context),
+                tables.terms(context).maxValidators());
+        boolean isWanted = !seats.isEmpty()
+                && (!seats.equals(era.seats())
+                        || tables.stakeLeft().get(context).orElse(false));
+        boolean isScheduled = isWanted && schedule(seats, round, context);
+        tables.electionWanted().set(context, isWanted && !isScheduled);
+    }
+
+    private boolean schedule(List<Seat> seats, Round round, SystemContext context) {
+        long epoch = context.config().epoch();
+        ValidatorSet next = EraBook.validators(epoch + 1, seats);
+        boolean isChangeUnderWay = context.decidedConfig().epoch() != epoch;
+        if (isChangeUnderWay
+                || context.timestamp().isBefore(nextElection(context))
+                || !hasQuorum(next, round.signers())) {
+            return false;
+        }
+        GovernanceState.elect(context.stateOf(GovernanceContract.ID), context.config(), next);
+        eras.add(context, next.epoch(), seats);
+        tables.stakeLeft().set(context, false);
+        context.emit(new Elected(next.epoch(), next.size()));
+        return true;
+    }
+
+    static boolean hasQuorum(ValidatorSet validators, List<PublicKey> signers) {
+        return validators.powerOf(i -> signers.contains(validators.get(i).key())) >= validators.quorum();
+    }
+
+    /** The validators in their order, then the called candidates that have signed. */
+    private List<Contender> contenders(Era era, Round round, StateReader state) {
+        List<Contender> contenders = new ArrayList<>();
+        for (Seat seat : era.seats()) {
+            contender(seat.validator().key(), Optional.of(seat), round, state)
+                    .filter(found ->
+                            found.validator().node().equals(seat.validator().node())) // a recovery may name another
+                    .ifPresent(contenders::add);
+        }
+        for (PublicKey key : round.called()) {
+            contender(key, Optional.empty(), round, state)
+                    .filter(Contender::signed)
+                    .ifPresent(contenders::add);
+        }
+        return contenders;
+    }
+
+    private Optional<Contender> contender(PublicKey key, Optional<Seat> seat, Round round, StateReader state) {
+        boolean signed = round.signers().contains(key);
+        return roll.withKey(state, key)
+                .flatMap(found -> roll.electableStake(state, found.key())
+                        .map(stake -> new Contender(found.value().validator(), stake, seat, signed)));
+    }
+}

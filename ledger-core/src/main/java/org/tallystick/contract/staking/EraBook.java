@@ -1,0 +1,132 @@
+package org.tallystick.contract.staking;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.staking.StakingRecords.Era;
+import org.tallystick.contract.staking.StakingRecords.Seat;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.Amount;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.ValidatorSet;
+
+/**
+ * Which validators had which power, and until when. An era is the epochs between two elections or recoveries. It is kept
+ * for the unbonding delay after its end: so long does its stake wait, and so long is evidence from it taken.
+ */
+record EraBook(StakingTables tables) {
+    /** More than one, so that forgetting keeps up with the eras that are added. */
+    private static final int FORGOTTEN_AT_ONCE = 2;
+
+    /** The newest era, by its first epoch. After an election it is not in force until the next block has passed. */
+    StateMap.Entry<Long, Era> latest(StateReader state) {
+        return tables.eras().entries(state).last().orElseThrow();
+    }
+
+    /** Adds the era that an election has decided on. */
+    void add(CallContext context, long epoch, List<Seat> seats) {
+        tables.eras().put(context, epoch, new Era(latest(context).key(), Optional.empty(), seats));
+    }
+
+    /** Notes that an elected era has begun, or that a recovery has put other validators in force. */
+    void settle(SystemContext context) {
+        ValidatorSet inForce = context.config().validators();
+        StateMap.Entry<Long, Era> latest = latest(context);
+        if (latest.key() > inForce.epoch()) {
+            return;
+        }
+        Optional<Instant> now = Optional.of(context.timestamp());
+        Era era = latest.value();
+        if (era.began().isEmpty()) {
+            tables.eras().put(context, latest.key(), new Era(era.previous(), now, era.seats()));
+        }
+        if (!validators(inForce.epoch(), era.seats()).equals(inForce)) {
+            long previous = latest.key() == inForce.epoch() ? era.previous() : latest.key();
+            tables.eras().put(context, inForce.epoch(), new Era(previous, now, seatsOf(context, inForce)));
+            tables.electionWanted().set(context, true);
+        }
+        forgetExpired(context);
+    }
+
+    /** The seats of validators that no election chose: each stands for the stake that its key has, if any. */
+    List<Seat> seatsOf(StateReader state, ValidatorSet validators) {
+        List<Seat> seats = new ArrayList<>();
+        for (int i = 0; i < validators.size(); i++) {
+            Amount stake = tables.keys()
+                    .get(state, validators.get(i).key())
+                    .map(operator -> tables.pool(state, operator).tokens())
+                    .orElse(Amount.ZERO);
+            seats.add(new Seat(validators.get(i), validators.power(i), stake));
+        }
+        return seats;
+    }
+
+    private void forgetExpired(CallContext context) {
+        List<StateMap.Entry<Long, Era>> oldest = tables.eras().entries(context).first(FORGOTTEN_AT_ONCE + 1);
+        for (int i = 0; i + 1 < oldest.size(); i++) {
+            if (isReleased(context, oldest.get(i).key(), context.timestamp())) {
+                tables.eras().remove(context, oldest.get(i).key());
+            }
+        }
+    }
+
+    /**
+     * When the stake of an era can no longer be burned; empty while the era goes on. For one that is forgotten the answer
+     * is too late, but has passed as well.
+     */
+    Optional<Instant> releasedAt(StateReader state, long era) {
+        return following(state, era)
+                .flatMap(Era::began)
+                .map(end -> end.plus(tables.terms(state).unbonding()));
+    }
+
+    private boolean isReleased(StateReader state, long era, Instant now) {
+        return releasedAt(state, era).filter(time -> !now.isBefore(time)).isPresent();
+    }
+
+    private Optional<Era> following(StateReader state, long epoch) {
+        return tables.eras().entries(state).after(epoch).first(1).stream()
+                .findFirst()
+                .map(StateMap.Entry::value);
+    }
+
+    /** The era of an epoch that has begun, while its stake can still be burned. */
+    Optional<StateMap.Entry<Long, Era>> liable(StateReader state, long epoch, Instant now) {
+        long first = following(state, epoch)
+                .map(Era::previous)
+                .orElseGet(() -> latest(state).key());
+        return tables.eras()
+                .get(state, first)
+                .filter(era -> !isReleased(state, first, now))
+                .map(era -> new StateMap.Entry<>(first, era));
+    }
+
+    /** The latest era in which a voting key has power now, or is about to. */
+    Optional<Long> seating(StateReader state, PublicKey key) {
+        StateMap.Entry<Long, Era> latest = latest(state);
+        if (seatOf(latest.value(), key).isPresent()) {
+            return Optional.of(latest.key());
+        }
+        long previous = latest.value().previous();
+        boolean isOnItsWayOut = latest.value().began().isEmpty()
+                && seatOf(tables.eras().get(state, previous).orElseThrow(), key).isPresent();
+        return isOnItsWayOut ? Optional.of(previous) : Optional.empty();
+    }
+
+    static Optional<Seat> seatOf(Era era, PublicKey key) {
+        return era.seats().stream()
+                .filter(seat -> seat.validator().key().equals(key))
+                .findFirst();
+    }
+
+    static ValidatorSet validators(long epoch, List<Seat> seats) {
+        return new ValidatorSet(
+                epoch,
+                seats.stream().map(Seat::validator).toList(),
+                seats.stream().map(Seat::power).toList());
+    }
+}

@@ -1,0 +1,68 @@
+package org.tallystick.contract.staking;
+
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contract.staking.StakingRecords.Candidate;
+import org.tallystick.contract.staking.StakingRecords.Delegation;
+import org.tallystick.contract.staking.StakingRecords.Departure;
+import org.tallystick.contract.staking.StakingRecords.Earnings;
+import org.tallystick.contract.staking.StakingRecords.Era;
+import org.tallystick.contract.staking.StakingRecords.Exit;
+import org.tallystick.contract.staking.StakingRecords.Offence;
+import org.tallystick.contract.staking.StakingRecords.Pool;
+import org.tallystick.contract.staking.StakingRecords.Position;
+import org.tallystick.contract.staking.StakingRecords.Rank;
+import org.tallystick.contract.staking.StakingRecords.Round;
+import org.tallystick.contract.staking.StakingRecords.Unbonding;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.StakingTerms;
+
+/**
+ * The tables of the contract {@code staking}. Those with an account as their key are by operator.
+ *
+ * @param keys the operator of each voting key and node key that was ever registered
+ * @param names the operator that holds each name, by what the name looks like
+ * @param ranks the candidates that can be elected
+ * @param offences what each has burned
+ * @param leftOver the fees that the last round could not divide
+ * @param hadAbsentees whether the last round counted a miss, so that another must follow
+ * @param electionWanted whether an election may give other validators or powers
+ * @param stakeLeft whether unbonding stake waits for the end of the latest era
+ */
+record StakingTables(
+        StateValue<StakingTerms> terms,
+        StateMap<AccountId, Candidate> candidates,
+        StateMap<PublicKey, AccountId> keys,
+        StateMap<Hash, AccountId> names,
+        StateMap<AccountId, Pool> pools,
+        StateMap<AccountId, Rank> ranks,
+        StateMap<AccountId, Earnings> earnings,
+        StateMap<Position, Delegation> delegations,
+        StateMap<Exit, Pool> exits,
+        StateMap<Departure, Unbonding> unbondings,
+        StateMap<Long, Era> eras,
+        StateMap<Offence, Amount> offences,
+        StateValue<Round> round,
+        StateValue<Amount> leftOver,
+        StateValue<Amount> burned,
+        StateValue<Boolean> hadAbsentees,
+        StateValue<Boolean> electionWanted,
+        StateValue<Boolean> stakeLeft) {
+
+    StakingTerms terms(StateReader state) {
+        return terms.get(state).orElseThrow();
+    }
+
+    /** What is bonded to a candidate. */
+    Pool pool(StateReader state, AccountId operator) {
+        return pools.get(state, operator).orElse(Pool.EMPTY);
+    }
+
+    Amount shares(StateReader state, Position position) {
+        return delegations.get(state, position).map(Delegation::shares).orElse(Amount.ZERO);
+    }
+}

@@ -1,0 +1,42 @@
+package org.tallystick.contract.staking;
+
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Takes the ledger's token out of an account and out of the supply. */
+final class TokenBurner {
+    private static final TokenContract TOKEN = new TokenContract();
+
+    private TokenBurner() {}
+
+    static void burn(StakingTables tables, AccountId from, Amount amount, SystemContext context) throws ContractRevert {
+        if (amount.isZero()) {
+            return;
+        }
+        Hash asset = context.query(new FeesContract.CurrentTariff()).asset();
+        CallContext token = context.stateOf(TokenContract.ID);
+        TokenContract.Holding holding = new TokenContract.Holding(asset, from);
+        if (TOKEN.balances()
+                .update(token, holding, Amount.ZERO, held -> held.minus(amount))
+                .isZero()) {
+            TOKEN.balances().remove(token, holding);
+        }
+        TokenContract.Asset before = TOKEN.assets().get(token, asset).orElseThrow();
+        TOKEN.assets()
+                .put(
+                        token,
+                        asset,
+                        new TokenContract.Asset(
+                                before.issuer(),
+                                before.symbol(),
+                                before.supply().minus(amount)));
+        tables.burned()
+                .set(context, tables.burned().get(context).orElse(Amount.ZERO).plus(amount));
+    }
+}

@@ -1,0 +1,74 @@
+package org.tallystick.internal.codec;
+
+import static org.tallystick.internal.codec.GenesisJson.names;
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.StakingTerms;
+
+/** The member {@code staking} of the economy in a genesis text. */
+final class StakingJson {
+    private static final Set<String> STAKING = names(
+            "max_validators",
+            "min_stake",
+            "unbonding_ms",
+            "election_interval_ms",
+            "round_ms",
+            "max_missed_rounds",
+            "slash_percent",
+            "founders");
+    private static final Set<String> FOUNDER = names("operator", "stake", "commission_percent");
+
+    private StakingJson() {}
+
+    static Economy.Staking read(JsonNode object) throws MalformedException {
+        Map<String, JsonNode> in = object.object(STAKING);
+        List<Economy.Founder> founders = new ArrayList<>();
+        for (JsonNode item : in.get("founders").list(StakingTerms.MAX_VALIDATORS)) {
+            Map<String, JsonNode> fields = item.object(FOUNDER);
+            founders.add(item.make(() -> new Economy.Founder(
+                    GenesisJson.account(fields.get("operator")),
+                    Amount.of(positive(fields.get("stake"))),
+                    fields.get("commission_percent").natural())));
+        }
+        StakingTerms terms = object.make(() -> new StakingTerms(
+                in.get("max_validators").natural(),
+                Amount.of(positive(in.get("min_stake"))),
+                Duration.ofMillis(positive(in.get("unbonding_ms"))),
+                Duration.ofMillis(positive(in.get("election_interval_ms"))),
+                Duration.ofMillis(positive(in.get("round_ms"))),
+                in.get("max_missed_rounds").natural(),
+                in.get("slash_percent").natural()));
+        return object.make(() -> new Economy.Staking(terms, founders));
+    }
+
+    private static long positive(JsonNode number) throws MalformedException {
+        return number.number(1, Long.MAX_VALUE);
+    }
+
+    static Map<String, Object> print(Economy.Staking staking) {
+        StakingTerms terms = staking.terms();
+        List<Map<String, Object>> founders = staking.founders().stream()
+                .map(founder -> object(
+                        "operator", founder.operator(),
+                        "stake", founder.stake().units(),
+                        "commission_percent", founder.commissionPercent()))
+                .toList();
+        return object(
+                "max_validators", terms.maxValidators(),
+                "min_stake", terms.minStake().units(),
+                "unbonding_ms", terms.unbonding().toMillis(),
+                "election_interval_ms", terms.electionInterval().toMillis(),
+                "round_ms", terms.round().toMillis(),
+                "max_missed_rounds", terms.maxMissedRounds(),
+                "slash_percent", terms.slashPercent(),
+                "founders", founders);
+    }
+}

@@ -1,0 +1,41 @@
+package org.tallystick.internal.execution;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Transaction;
+
+/** The first state of the contract {@code staking}. Its tables have indexes, so the contract writes it as in a call. */
+public final class FirstStakes {
+    private FirstStakes() {}
+
+    /** For a genesis with staking. */
+    public static Map<HashedKey, Optional<Bytes>> of(Genesis genesis) {
+        Transaction none = Transaction.builder(Hash.ZERO, StakingContract.ACCOUNT)
+                .place(0, 0)
+                .validUntil(Instant.EPOCH)
+                .call(StakingContract.ID, Bytes.EMPTY)
+                .build();
+        StateOverlay state = new StateOverlay(key -> null);
+        ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
+        BlockState noParent = null; // the contract asks only for its own state and the time
+        BuiltInContracts.STAKING.found(
+                genesis,
+                new ContractCallContext(
+                        ContractSet.NONE,
+                        Hash.ZERO,
+                        none,
+                        noParent,
+                        genesis.timestamp(),
+                        state,
+                        unlimited,
+                        new StateKeys.Hasher()));
+        return state.changes();
+    }
+}

@@ -1,0 +1,31 @@
+package org.tallystick.internal.node;
+
+import java.time.Instant;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
+
+/** Makes the transactions that a node sends by itself from the account of a voting key. They offer no fee. */
+final class ValidatorCalls {
+    private static final long VALID_MS = 30_000;
+
+    private ValidatorCalls() {}
+
+    /** The next transaction of the key's account; {@code now} is the ledger's time in milliseconds. */
+    static Transaction of(ChainView view, PublicKey key, ContractId contract, Bytes call, long now) {
+        AccountId account = AccountCodec.idOf(key);
+        Parameters limits = view.head().epochInfo().config().parameters();
+        return Transaction.builder(view.head().header().chainId(), account)
+                .place(0, AccountValidator.nextSequence(view::state, account, 0))
+                .validUntil(Instant.ofEpochMilli(now + Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2)))
+                .call(contract, call)
+                .resourceLimit(limits.maxResourceLimit())
+                .build();
+    }
+}

@@ -1,0 +1,97 @@
+package org.tallystick.testkit.sim;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.staking.StakingRecords.Register;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.StakingTerms;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+
+/**
+ * Makes simulated clusters whose validators are elected by stake, and the calls of their operators. Validator i of the
+ * shape is a founder, and every observer can register. Their nodes hold the rounds and report evidence by themselves.
+ */
+public final class SimStaking {
+    /** Rounds of two seconds, an election at most every four, five missed rounds, and ten minutes of unbonding. */
+    public static final StakingTerms TERMS = new StakingTerms(
+            7, Amount.of(1_000), Duration.ofMinutes(10), Duration.ofSeconds(4), Duration.ofSeconds(2), 5, 10);
+
+    /** How many accounts of {@link SimCrypto#account} have tokens, from 0. */
+    public static final int CLIENTS = 16;
+
+    /** What each of those, each operator and each governor holds at the start. */
+    public static final Amount BALANCE = Amount.of(1_000_000_000_000_000L);
+
+    /** The commission of all operators, in percent. */
+    public static final int COMMISSION = 10;
+
+    private static final int FIRST_OPERATOR = 200_000;
+
+    private SimStaking() {}
+
+    /**
+     * A cluster of the engine {@code bft}, with all machines down.
+     *
+     * @param stakes of each validator of the shape
+     */
+    public static SimCluster cluster(
+            SimCluster.Shape shape,
+            SimCrypto crypto,
+            SimNodes nodes,
+            long seed,
+            StakingTerms terms,
+            List<Long> stakes) {
+        Genesis genesis = SimGenesis.builder(shape, crypto, 0)
+                .economy(economy(shape, crypto, terms, stakes))
+                .build();
+        return new SimCluster(shape, crypto, nodes, seed, genesis);
+    }
+
+    static Economy economy(SimCluster.Shape shape, SimCrypto crypto, StakingTerms terms, List<Long> stakes) {
+        Map<AccountId, Amount> balances = new HashMap<>();
+        for (int i = 0; i < shape.validators() + shape.observers(); i++) {
+            balances.put(operatorId(crypto, i), BALANCE);
+            balances.put(SimClient.accountId(SimGovernors.signer(crypto, i)), BALANCE);
+        }
+        for (int i = 0; i < CLIENTS; i++) {
+            balances.put(SimClient.accountId(crypto.account(i)), BALANCE);
+        }
+        List<Economy.Founder> founders = IntStream.range(0, stakes.size())
+                .mapToObj(i -> new Economy.Founder(operatorId(crypto, i), Amount.of(stakes.get(i)), COMMISSION))
+                .toList();
+        return Economy.of("STAKE", balances).withStaking(terms, founders);
+    }
+
+    /** The key of the operator of a validator or observer. */
+    public static Signer operator(SimCrypto crypto, int machine) {
+        return crypto.account(FIRST_OPERATOR + machine);
+    }
+
+    /** The account of that key, by which the contract knows the candidate. */
+    public static AccountId operatorId(SimCrypto crypto, int machine) {
+        return SimClient.accountId(operator(crypto, machine));
+    }
+
+    /** The call with which the operator of an observer registers it, under the name {@code v} and its number. */
+    public static Register register(SimCluster cluster, int machine, long stake) {
+        SimCrypto crypto = cluster.crypto();
+        Signer nodeKey = SimCrypto.nodeKey(machine);
+        return Register.sign(
+                GenesisCodec.chainId(cluster.genesis()),
+                operatorId(crypto, machine),
+                "v" + machine,
+                crypto.validator(machine),
+                crypto.verifier() instanceof MockVerifier ? MockSigner.of(nodeKey.publicKey()) : nodeKey,
+                COMMISSION,
+                Amount.of(stake));
+    }
+}
