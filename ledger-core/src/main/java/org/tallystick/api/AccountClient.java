@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SignedTransaction;
@@ -16,10 +18,30 @@ import org.tallystick.model.SignedTransaction;
  *
  * <p>As many calls run at once as the ledger's {@code max_lanes} allows. Up to 10,000 more wait in order; any beyond are
  * rejected with {@code SENDER_LIMIT}. Other processes may sign for the account too.
+ *
+ * <p>On a ledger with an {@link org.tallystick.model.Economy} it asks for a quote before it signs, and offers enough for twice
+ * the base price. The methods that set how it pays change nothing on other ledgers.
  */
 public interface AccountClient {
     /** The account. */
     AccountId id();
+
+    /**
+     * A client that offers at most an amount for one transaction. A call that needs more is not signed, and is rejected with
+     * {@code FEE_TOO_LOW}. The default is {@link org.tallystick.model.Economy#defaultFeeLimit()}.
+     */
+    AccountClient withFeeLimit(Amount limit);
+
+    /** A client that pays a tip for each unit, to go before lower tips; 0 by default. See {@link org.tallystick.model.Fee}. */
+    AccountClient withTip(long tip);
+
+    /**
+     * A client whose fees another account pays.
+     *
+     * @param keys the sponsor's; none if it signs elsewhere. Then hand it the result of {@link #signTransaction}, for
+     *     {@link org.tallystick.codec.TransactionCodec#sponsor}
+     */
+    AccountClient sponsoredBy(AccountId sponsor, Signer... keys);
 
     /** Calls the contract that a record belongs to, with a validity of 60 seconds. */
     <R> CompletableFuture<CallResult<R>> call(Call<R> call);

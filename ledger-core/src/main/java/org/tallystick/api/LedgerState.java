@@ -14,6 +14,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
@@ -143,6 +144,14 @@ public interface LedgerState {
      * @param lane from 0 to 65,535
      */
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
+
+    /**
+     * What a call should offer as its fee, found by a trial on the last final state. An {@link AccountClient} asks by itself.
+     *
+     * @return empty when it needs no fee: on a ledger without an economy, and for the free calls of governors, validators
+     *     and the stop button
+     */
+    CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
 
     /**
      * The payer that would be charged for a transaction now. For services that share their own capacity by payer.

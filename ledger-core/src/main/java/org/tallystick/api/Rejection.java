@@ -16,7 +16,7 @@ public record Rejection(Reason reason, String message) {
 
     /** The reason for a rejection. */
     public enum Reason {
-        /** It cannot be encoded or decoded. */
+        /** It cannot be encoded or decoded, or offers a fee on a ledger without fees. */
         MALFORMED,
         /** It is larger than the ledger's parameters allow. */
         TOO_LARGE,
@@ -36,7 +36,7 @@ public record Rejection(Reason reason, String message) {
         SEQUENCE_USED,
         /** Its sequence number is too far ahead of what the ledger expects. */
         SEQUENCE_TOO_HIGH,
-        /** Another transaction with its lane and sequence number is pending. */
+        /** Another transaction with its lane and sequence number is pending, and this one does not outbid it. */
         SEQUENCE_TAKEN,
         /** Its lane number is beyond what the ledger's parameters allow. */
         LANE_TOO_HIGH,
@@ -55,7 +55,11 @@ public record Rejection(Reason reason, String message) {
         /** The node accepts no transactions in its current state; see {@link Ledger#health()}. */
         NOT_RUNNING,
         /** The sender's organisation, or the sender itself, has used up its quota; that refills in the course of a day. */
-        QUOTA_EXCEEDED
+        QUOTA_EXCEEDED,
+        /** It offers no fee, or too little for the present price; or that price is above the client's own limit. */
+        FEE_TOO_LOW,
+        /** The balance of the account that would pay does not cover the fee. */
+        INSUFFICIENT_FUNDS
     }
 
     /** Whether the same transaction may be accepted within seconds, so that a retry makes sense. */

@@ -58,12 +58,31 @@ public final class TransactionCodec {
      * @throws IllegalArgumentException when there are none, too many, or two of the same key
      */
     public static SignedTransaction sign(Transaction body, List<? extends Signer> signers) {
-        byte[] message = signingMessage(body.chainId(), id(body));
+        return new SignedTransaction(body, witnesses(signingMessage(body.chainId(), id(body)), signers));
+    }
+
+    /** The message that each key of a sponsor signs. It differs from the sender's, so it authorizes no call. */
+    public static byte[] sponsorMessage(Hash chainId, Hash id) {
+        return SigningDomain.SPONSOR.message(chainId, id);
+    }
+
+    /**
+     * Adds the signatures of the sponsor that a transaction names. The sponsor then pays at most the fee's {@code max}, once.
+     *
+     * @throws IllegalArgumentException when it names none; and as {@link #sign}
+     */
+    public static SignedTransaction sponsor(SignedTransaction transaction, List<? extends Signer> signers) {
+        Transaction body = transaction.body();
+        return new SignedTransaction(
+                body, transaction.witnesses(), witnesses(sponsorMessage(body.chainId(), id(body)), signers));
+    }
+
+    private static List<TransactionSignature> witnesses(byte[] message, List<? extends Signer> signers) {
         List<TransactionSignature> witnesses = new ArrayList<>();
         for (Signer signer : signers) {
             witnesses.add(new TransactionSignature(signer.publicKey(), signer.sign(message.clone())));
         }
         witnesses.sort(Comparator.comparing(TransactionSignature::key));
-        return new SignedTransaction(body, witnesses);
+        return witnesses;
     }
 }

@@ -30,7 +30,9 @@ public enum SigningDomain {
     /** The root of a key's derived secrets. Nothing follows, and the signature is never shown. */
     SECRETS("tallystick/secrt"),
     /** A node's two keys, which agree to be registered as a candidate for election by stake. */
-    CANDIDACY("tallystick/stake");
+    CANDIDACY("tallystick/stake"),
+    /** A sponsor's consent to pay for a transaction: followed by its id. */
+    SPONSOR("tallystick/spons");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

@@ -134,11 +134,11 @@ public record Genesis(
             requireAtMost(MAX_MEMBER_NODES - validators.size(), nodes, "further nodes in a closed or hybrid network");
         }
         requireContractsOf(economy, contracts);
+        if (economy.isPresent() && !openNetwork) {
+            throw new IllegalArgumentException(
+                    "a ledger with an economy is an open network, to which any node may connect");
+        }
         if (economy.flatMap(Economy::staking).isPresent()) {
-            if (!openNetwork) {
-                throw new IllegalArgumentException(
-                        "a ledger with stake is an open network, so that candidates can connect");
-            }
             economy.get().staking().get().requireFits(new LedgerConfig(validators, parameters, governance));
         }
         if (governance.isPresent()) {
@@ -358,16 +358,16 @@ public record Genesis(
         }
 
         /**
-         * Lets transactions pay fees; lists the contracts {@code fees} and {@code token} too. Not with members. With staking
-         * it lists {@code staking}, opens the network, gives the validators the powers of their stakes, and sets a heartbeat
+         * Makes an open network with fees; lists {@code fees} and {@code token} too. Not with members. With staking
+         * it lists {@code staking}, gives the validators the powers of their stakes, and sets a heartbeat
          * of at most an hour if the parameters have none.
          */
         public Builder economy(Economy value) {
             economy = Objects.requireNonNull(value, "value");
             if (value.staking().isPresent()) {
-                openNetwork().contract(STAKING_CONTRACT, 1);
+                contract(STAKING_CONTRACT, 1);
             }
-            return contract(FEES_CONTRACT, 1).contract(TOKEN_CONTRACT, 1);
+            return openNetwork().contract(FEES_CONTRACT, 1).contract(TOKEN_CONTRACT, 1);
         }
 
         private Optional<Economy.Staking> staking() {

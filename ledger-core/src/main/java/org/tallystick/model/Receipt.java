@@ -2,6 +2,7 @@ package org.tallystick.model;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The receipt of an executed transaction. The block's header commits to all receipts, so its certificate proves them.
@@ -14,6 +15,7 @@ import java.util.Objects;
  * @param events what the contract announced, in order, at most {@link #MAX_EVENTS}; empty unless it succeeded
  * @param salt {@link #SALT_SIZE} bytes derived from the signed transaction. With them no hash in a header or a proof lets a
  *     stranger test a guess of what the transaction was
+ * @param fee what it has paid, whatever its outcome; empty when it offered no fee
  */
 public record Receipt(
         Hash transactionId,
@@ -22,7 +24,8 @@ public record Receipt(
         Outcome outcome,
         long resourcesUsed,
         List<ContractEvent> events,
-        Bytes salt) {
+        Bytes salt,
+        Optional<Fee.Paid> fee) {
     /** The most events of one transaction. */
     public static final int MAX_EVENTS = 64;
 
@@ -32,6 +35,7 @@ public record Receipt(
     public Receipt {
         Objects.requireNonNull(transactionId, "transactionId");
         Objects.requireNonNull(outcome, "outcome");
+        Objects.requireNonNull(fee, "fee");
         events = List.copyOf(events);
         if (height < 0 || index < 0 || resourcesUsed < 0 || events.size() > MAX_EVENTS) {
             throw new IllegalArgumentException("a receipt's numbers are out of bounds");
@@ -42,6 +46,18 @@ public record Receipt(
         if (!events.isEmpty() && !(outcome instanceof Outcome.Succeeded)) {
             throw new IllegalArgumentException("a transaction that did not succeed has no events");
         }
+    }
+
+    /** The receipt of a transaction without a fee. */
+    public Receipt(
+            Hash transactionId,
+            long height,
+            int index,
+            Outcome outcome,
+            long resourcesUsed,
+            List<ContractEvent> events,
+            Bytes salt) {
+        this(transactionId, height, index, outcome, resourcesUsed, events, salt, Optional.empty());
     }
 
     /** Whether the call succeeded. */

@@ -3,6 +3,7 @@ package org.tallystick.model;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The body of a transaction: one call of one contract. The hash of this body is the transaction id, so a changed signature
@@ -17,6 +18,7 @@ import java.util.Objects;
  * @param call the call in the contract's own encoding
  * @param resourceLimit the most resource units the execution may use; positive
  * @param attachments salted commitments to data that is kept beside the chain, at most {@link #MAX_ATTACHMENTS}
+ * @param fee what it offers; empty on a ledger without an {@link Economy}, and for the calls that are free on one with it
  */
 public record Transaction(
         Hash chainId,
@@ -27,7 +29,8 @@ public record Transaction(
         ContractId contract,
         Bytes call,
         long resourceLimit,
-        List<Hash> attachments) {
+        List<Hash> attachments,
+        Optional<Fee> fee) {
     /** The most attachment commitments that one transaction carries. */
     public static final int MAX_ATTACHMENTS = 64;
 
@@ -45,6 +48,33 @@ public record Transaction(
         require(validUntil >= 0, "valid-until must not be negative: ", validUntil);
         require(resourceLimit > 0, "resource limit must be positive, not ", resourceLimit);
         require(attachments.size() <= MAX_ATTACHMENTS, "at most 64 attachments, not ", attachments.size());
+        if (fee.isPresent() && fee.get().sponsor().equals(Optional.of(sender))) {
+            throw new IllegalArgumentException("a sender that pays for itself names no sponsor");
+        }
+    }
+
+    /** A transaction without a fee. */
+    public Transaction(
+            Hash chainId,
+            AccountId sender,
+            int lane,
+            long sequence,
+            long validUntil,
+            ContractId contract,
+            Bytes call,
+            long resourceLimit,
+            List<Hash> attachments) {
+        this(chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments, Optional.empty());
+    }
+
+    /** The account that pays in place of the sender. */
+    public Optional<AccountId> sponsor() {
+        return fee.isEmpty() ? Optional.empty() : fee.get().sponsor();
+    }
+
+    /** The account that pays the fee, if there is one: the sponsor, or else the sender. */
+    public AccountId feePayer() {
+        return sponsor().orElse(sender);
     }
 
     private static void require(boolean condition, String message, long value) {
@@ -72,6 +102,7 @@ public record Transaction(
         private Bytes call;
         private long resourceLimit = 1_000_000;
         private List<Hash> attachments = List.of();
+        private Optional<Fee> fee = Optional.empty();
 
         private Builder(Hash chainId, AccountId sender) {
             this.chainId = chainId;
@@ -110,6 +141,12 @@ public record Transaction(
             return this;
         }
 
+        /** What it offers, on a ledger with an {@link Economy}. */
+        public Builder fee(Fee value) {
+            fee = Optional.of(value);
+            return this;
+        }
+
         /**
          * Makes the transaction, which has still to be signed.
          *
@@ -118,7 +155,7 @@ public record Transaction(
          */
         public Transaction build() {
             return new Transaction(
-                    chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments);
+                    chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments, fee);
         }
     }
 }

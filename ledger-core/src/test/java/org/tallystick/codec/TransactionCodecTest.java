@@ -92,7 +92,7 @@ class TransactionCodecTest {
         EncodedTransaction good = EncodedTransaction.of(
                 TransactionCodec.sign(make.transaction(), List.of(make.privateKey(), make.privateKey())));
         byte[] bytes = good.bytes().toArray();
-        assertRefused(with(bytes, 0, 2), "transaction version 2 is not known");
+        assertRefused(with(bytes, 0, 3), "transaction version 3 is not known");
         assertRefused(with(bytes, CONTRACT_AT, 'A'), "a contract id is a lower-case letter");
         assertRefused(with(bytes, CONTRACT_AT, 0xFF), "contract is not UTF-8");
         assertRefused(with(bytes, bytes.length - 97, 9), "unknown signature scheme 9");

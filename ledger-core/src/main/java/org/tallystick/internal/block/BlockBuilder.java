@@ -30,7 +30,7 @@ import org.tallystick.model.ValidatorSet;
 /**
  * Makes new blocks from the mempool. For one thread.
  *
- * @param leaveOut receives transactions that this node cannot execute or that are over their quota, and the reason
+ * @param leaveOut receives transactions that this node cannot execute or that are not paid for, and the reason
  * @param keys the voting keys that it holds
  * @param nanoTime the node's clock
  */
@@ -173,7 +173,9 @@ public record BlockBuilder(
             } else if (violation instanceof Violation.BlockFull) {
                 break;
             } else if (!(violation instanceof Violation.SequenceUsed)) { // that one stands in a block not yet final
-                if (violation instanceof Violation.ContractError || violation instanceof Violation.OverQuota) {
+                if (violation instanceof Violation.ContractError
+                        || violation instanceof Violation.OverQuota
+                        || violation instanceof Violation.Unpaid) {
                     leaveOut.accept(transaction.id(), violation);
                     begun = true;
                 }

@@ -103,6 +103,7 @@ public final class BlockCommitter {
         admission.dropUnfit(); // epochs may have ended meanwhile
         mempool.dropForeign(account -> true, head).forEach(this::drop);
         admission.dropOverQuota(List.of());
+        admission.dropUnpayable(List.of());
         tree.prune(head).forEach(given -> admission.takeBack(given.transactions()));
         admission.tellWork();
         engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.epochInfo()));
@@ -143,6 +144,7 @@ public final class BlockCommitter {
             admission.dropUnfit();
         }
         admission.dropOverQuota(included);
+        admission.dropUnpayable(step.blocks());
         admission.tellWork(); // first, or the engine would ask for a block of what is final
         engine.accept(new EngineEvent.Finalized(
                 step.last().header(),

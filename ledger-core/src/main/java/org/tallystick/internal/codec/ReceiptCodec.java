@@ -1,14 +1,18 @@
 package org.tallystick.internal.codec;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
@@ -25,6 +29,9 @@ public final class ReceiptCodec {
     static final int EXPECTED = 272;
 
     private static final int VERSION = 1;
+    /** With the fee that was paid at the end. */
+    private static final int WITH_FEE = 2;
+
     private static final int SUCCEEDED = 1;
     private static final int REFUSED = 2;
     private static final int FAILED = 3;
@@ -38,13 +45,20 @@ public final class ReceiptCodec {
     }
 
     static void write(Receipt receipt, CanonicalWriter out) {
-        out.u8(VERSION).hash(receipt.transactionId()).u64(receipt.height()).u32(receipt.index());
+        out.u8(receipt.fee().isPresent() ? WITH_FEE : VERSION)
+                .hash(receipt.transactionId())
+                .u64(receipt.height())
+                .u32(receipt.index());
         writeOutcome(receipt.outcome(), out);
         out.u64(receipt.resourcesUsed()).u8(receipt.events().size());
         for (ContractEvent event : receipt.events()) {
             out.text(event.contract().name()).text(event.name()).bytes16(event.data());
         }
         out.raw(receipt.salt());
+        if (receipt.fee().isPresent()) {
+            Fee.Paid paid = receipt.fee().get();
+            out.hash(paid.payer().hash()).u64(paid.amount().units());
+        }
     }
 
     /** Decodes a receipt that fills the input exactly. */
@@ -89,7 +103,10 @@ public final class ReceiptCodec {
     }
 
     private static Receipt read(CanonicalReader in) throws MalformedException {
-        in.version("receipt", VERSION);
+        int version = in.u8("receipt version");
+        if (version != VERSION && version != WITH_FEE) {
+            throw new MalformedException("receipt version " + version + " is not known; 1 and 2 are");
+        }
         return in.part(
                 "receipt",
                 reader -> new Receipt(
@@ -99,7 +116,12 @@ public final class ReceiptCodec {
                         readOutcome(reader),
                         reader.u64("resources used"),
                         readEvents(reader),
-                        reader.raw("salt", Receipt.SALT_SIZE)));
+                        reader.raw("salt", Receipt.SALT_SIZE),
+                        version == WITH_FEE ? Optional.of(readFee(reader)) : Optional.empty()));
+    }
+
+    private static Fee.Paid readFee(CanonicalReader in) throws MalformedException {
+        return new Fee.Paid(new AccountId(in.hash("payer")), Amount.of(in.u64("fee")));
     }
 
     private static Outcome readOutcome(CanonicalReader in) throws MalformedException {

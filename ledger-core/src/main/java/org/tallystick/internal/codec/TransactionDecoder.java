@@ -3,14 +3,17 @@ package org.tallystick.internal.codec;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
@@ -49,7 +52,8 @@ public final class TransactionDecoder {
         try {
             Transaction body = readBody();
             int bodySize = in.position();
-            SignedTransaction transaction = new SignedTransaction(body, readWitnesses());
+            SignedTransaction transaction = new SignedTransaction(
+                    body, readWitnesses(), body.sponsor().isPresent() ? readWitnesses() : List.of());
             in.end("transaction");
             return withHashes(transaction, encoded, bodySize, leaf);
         } catch (IllegalArgumentException e) {
@@ -88,7 +92,10 @@ public final class TransactionDecoder {
     }
 
     private Transaction readBody() throws MalformedException {
-        in.version("transaction", TransactionEncoder.VERSION);
+        int version = in.u8("transaction version");
+        if (version != TransactionEncoder.VERSION && version != TransactionEncoder.WITH_FEE) {
+            throw new MalformedException("transaction version " + version + " is not known; 1 and 2 are");
+        }
         return new Transaction(
                 readChainId(),
                 new AccountId(in.hash("sender")),
@@ -98,7 +105,18 @@ public final class TransactionDecoder {
                 readContract(),
                 in.bytes32("call", TransactionCodec.MAX_BYTES),
                 in.u64("resource limit"),
-                readAttachments());
+                readAttachments(),
+                version == TransactionEncoder.WITH_FEE ? Optional.of(readFee()) : Optional.empty());
+    }
+
+    private Fee readFee() throws MalformedException {
+        Amount max = Amount.of(in.u64("highest fee"));
+        long tip = in.u64("tip");
+        int sponsors = in.u8("number of sponsors");
+        if (sponsors > 1) {
+            throw new MalformedException("a transaction has 0 or 1 sponsors, not " + sponsors);
+        }
+        return new Fee(max, tip, sponsors == 1 ? Optional.of(new AccountId(in.hash("sponsor"))) : Optional.empty());
     }
 
     private Hash readChainId() throws MalformedException {

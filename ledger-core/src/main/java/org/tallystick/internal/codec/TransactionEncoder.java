@@ -1,7 +1,9 @@
 package org.tallystick.internal.codec;
 
+import java.util.List;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -10,6 +12,9 @@ import org.tallystick.model.TransactionSignature;
 /** Writes what {@link TransactionDecoder} reads. Stateless; any thread may call it. */
 public final class TransactionEncoder {
     static final int VERSION = 1;
+
+    /** With a fee at the end of the body. */
+    static final int WITH_FEE = 2;
 
     /** Room for the fields of fixed size, a contract's name and one signature, so that the buffer seldom grows. */
     private static final int USUAL_OVERHEAD_BYTES = 320;
@@ -27,7 +32,7 @@ public final class TransactionEncoder {
                 + body.call().size()
                 + Hash.SIZE * body.attachments().size();
         CanonicalWriter out = new CanonicalWriter(expectedBytes);
-        out.u8(VERSION)
+        out.u8(body.fee().isPresent() ? WITH_FEE : VERSION)
                 .hash(body.chainId())
                 .hash(body.sender().hash())
                 .u16(body.lane())
@@ -38,20 +43,32 @@ public final class TransactionEncoder {
                 .u64(body.resourceLimit())
                 .u8(body.attachments().size());
         body.attachments().forEach(out::hash);
+        if (body.fee().isPresent()) {
+            Fee fee = body.fee().get();
+            out.u64(fee.max().units()).u64(fee.tip()).u8(fee.sponsor().isPresent() ? 1 : 0);
+            fee.sponsor().ifPresent(sponsor -> out.hash(sponsor.hash()));
+        }
         return out;
     }
 
     static EncodedTransaction encode(SignedTransaction transaction) {
         CanonicalWriter out = body(transaction.body());
         int bodySize = out.size();
-        out.u8(transaction.witnesses().size());
-        for (TransactionSignature witness : transaction.witnesses()) {
-            out.publicKey(witness.key()).raw(witness.signature());
+        write(transaction.witnesses(), out);
+        if (transaction.body().sponsor().isPresent()) {
+            write(transaction.sponsorWitnesses(), out);
         }
         if (out.size() > TransactionCodec.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "a transaction has at most " + TransactionCodec.MAX_BYTES + " encoded bytes, not " + out.size());
         }
         return new TransactionDecoder().withHashes(transaction, out.toBytes(), bodySize, null);
+    }
+
+    private static void write(List<TransactionSignature> witnesses, CanonicalWriter out) {
+        out.u8(witnesses.size());
+        for (TransactionSignature witness : witnesses) {
+            out.publicKey(witness.key()).raw(witness.signature());
+        }
     }
 }

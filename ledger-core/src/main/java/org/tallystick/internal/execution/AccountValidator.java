@@ -63,6 +63,16 @@ public final class AccountValidator {
         /** The quota of its payer does not cover it. */
         record OverQuota(String message) implements Violation {}
 
+        /**
+         * Its fee cannot be charged.
+         *
+         * @param isUnfunded whether its payer has too little; else it offers too little
+         */
+        record Unpaid(String message, boolean isUnfunded) implements Violation {}
+
+        /** It offers a fee on a ledger without fees. */
+        record NeedlessFee(String message) implements Violation {}
+
         /** It is signed by the wrong keys. */
         record WrongSigners(String message) implements Violation {}
     }
@@ -114,11 +124,17 @@ public final class AccountValidator {
         return Optional.ofNullable(found);
     }
 
-    /** Checks that the sender has signed, and may write. */
+    /** Checks that the sender and any sponsor have signed, and may write. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
-        Violation found = checkSigners(transaction, state);
+        Transaction body = transaction.body();
+        Violation found = checkSigners(body.sender(), transaction.witnesses(), state);
+        if (found == null && body.sponsor().isPresent()) {
+            found = transaction.sponsorWitnesses().isEmpty()
+                    ? new Violation.WrongSigners("the sponsor " + body.feePayer() + " has not signed")
+                    : checkSigners(body.feePayer(), transaction.sponsorWitnesses(), state);
+        }
         if (found == null && membersOnly) {
-            return AdmissionRules.denial(transaction.body(), state).map(Violation.NotAdmitted::new);
+            return AdmissionRules.denial(body, state).map(Violation.NotAdmitted::new);
         }
         return Optional.ofNullable(found);
     }
@@ -160,10 +176,9 @@ public final class AccountValidator {
         return null;
     }
 
-    private static Violation checkSigners(SignedTransaction transaction, StateReads state) {
-        AccountId sender = transaction.body().sender();
+    private static Violation checkSigners(AccountId sender, List<TransactionSignature> witnesses, StateReads state) {
         List<PublicKey> signers =
-                transaction.witnesses().stream().map(TransactionSignature::key).toList();
+                witnesses.stream().map(TransactionSignature::key).toList();
         Bytes stored = state.get(HashedKey.of(StateKey.account(sender)));
         if (stored == null) {
             boolean own =

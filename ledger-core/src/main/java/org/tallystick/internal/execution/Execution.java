@@ -16,6 +16,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
@@ -23,6 +24,7 @@ import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -30,6 +32,7 @@ import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
@@ -71,6 +74,7 @@ public final class Execution {
     private final long height;
     private final long timestamp;
     private final StateOverlay block;
+    private final BlockFees fees; // null on a ledger without an economy
     private final List<Receipt> receipts = new ArrayList<>();
     private final Salts salts = new Salts();
     private StateKeys.Hasher keys = new StateKeys.Hasher();
@@ -97,7 +101,7 @@ public final class Execution {
         Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
-        this.payers = new Payers(() -> contracts, contracts.has(MembersContract.ID));
+        this.payers = new Payers(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
         this.parent = parent;
         this.height = parent.height() + 1;
         long each = parameters.maxResourceLimit();
@@ -105,6 +109,7 @@ public final class Execution {
         this.mostChangedBytes = Math.max(MIN_CHANGED_BYTES, (long) CHANGED_BYTES_FACTOR * parameters.maxBlockBytes());
         this.timestamp = timestamp;
         this.block = new StateOverlay(parent);
+        this.fees = payers.fees().isPresent() ? new BlockFees(payers.fees().get(), block, timestamp) : null;
     }
 
     /**
@@ -142,18 +147,27 @@ public final class Execution {
         if (violation.isPresent()) {
             return violation;
         }
+        Charge charge = fees == null ? null : fees.assess(transaction);
+        if (charge instanceof Charge.Refused refused) {
+            return Optional.of(refused.violation());
+        } else if (fees == null && body.fee().isPresent()) {
+            return Optional.of(FeeRules.needlessFee());
+        }
         Bill bill = payers.hasMembers() ? payers.bill(body, transaction.size(), block, timestamp) : Payers.FREE;
         Optional<String> shortfall = bill.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, lane, bill, own);
+                : execute(transaction, lane, bill, charge, own);
     }
 
     private Optional<AccountValidator.Violation> execute(
-            EncodedTransaction transaction, HashedKey lane, Bill bill, BrakeLimits brakeLimits) {
+            EncodedTransaction transaction, HashedKey lane, Bill bill, Charge charge, BrakeLimits brakeLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
+        if (fees != null) {
+            fees.hold(charge, own);
+        }
         ContractCallContext call =
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
         Optional<Contract<?>> contract = contracts.find(body.contract());
@@ -188,23 +202,37 @@ public final class Execution {
         changedBytes += written;
         steps += brake.isPresent() ? brake.get().steps() : 0;
         List<ContractEvent> events = succeeded ? call.events() : List.of();
+        Optional<Fee.Paid> paid = fees == null ? Optional.empty() : fees.settle(charge, transaction, succeeded, meter);
         Receipt receipt = new Receipt(
-                transaction.id(), height, receipts.size(), outcome, meter.used(), events, salts.ofReceipt(transaction));
+                transaction.id(),
+                height,
+                receipts.size(),
+                outcome,
+                meter.used(),
+                events,
+                salts.ofReceipt(transaction),
+                paid);
         receipts.add(receipt);
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, meter.usedOfBlock());
         if (!bill.quotas().isEmpty()) {
-            int validators = parent.epochInfo().config().validators().size();
-            long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
-            long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
-            long prepaid = succeeded && Payers.allowsObjection(body) ? Bill.ofObjection(validators) : 0;
-            bill.charge(
-                    block,
-                    keys,
-                    Math.max(bytes, meter.used()) + prepaid,
-                    Bill.laneGrowth(body) + (succeeded ? growth : 0));
+            chargeQuotas(bill, transaction, receipt, written, growth);
         }
         return Optional.empty();
+    }
+
+    private void chargeQuotas(Bill bill, EncodedTransaction transaction, Receipt receipt, long written, long growth) {
+        Transaction body = transaction.transaction().body();
+        boolean succeeded = receipt.succeeded();
+        int validators = parent.epochInfo().config().validators().size();
+        long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
+        long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
+        long prepaid = succeeded && Payers.allowsObjection(body) ? Bill.ofObjection(validators) : 0;
+        bill.charge(
+                block,
+                keys,
+                Math.max(bytes, receipt.resourcesUsed()) + prepaid,
+                Bill.laneGrowth(body) + (succeeded ? growth : 0));
     }
 
     /** The steps that the contracts have taken in the block so far, as this node counts. */
@@ -328,6 +356,9 @@ public final class Execution {
     }
 
     public BlockState.Executed finish() {
+        if (fees != null) {
+            fees.finish();
+        }
         if (!receipts.isEmpty()) {
             salts.addToSubtrees(block, receipts.get(receipts.size() - 1), keys);
         }

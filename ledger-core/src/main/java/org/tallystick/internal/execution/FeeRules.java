@@ -2,25 +2,130 @@ package org.tallystick.internal.execution;
 
 import java.time.Instant;
 import java.util.Map;
-import org.tallystick.contract.StateValue;
+import java.util.Optional;
+import org.tallystick.contract.StateMap;
 import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.fees.FeesContract.AllowanceUse;
 import org.tallystick.contract.fees.FeesContract.Tariff;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Transaction;
 
-/** Reads the state of the contract {@code fees}. */
+/**
+ * Whether a transaction pays enough on a ledger with an economy. One that offers no fee is valid only for a reserved
+ * {@link Payer}, within that payer's allowance. Safe for use by several threads.
+ */
 public final class FeeRules {
-    private FeeRules() {}
+    static final HashedKey TARIFF = HashedKey.of(
+            StateKey.of(FeesContract.ID, BuiltInContracts.FEES.tariff().stateKey()));
+
+    /** The prices of one block, or of the present. */
+    public record Prices(Tariff tariff, Instant time, long basePrice) {
+        /** As of a state, in a block with a timestamp. */
+        public static Prices of(StateReads state, long time) {
+            Tariff tariff = FeeRules.tariff(state);
+            Instant at = Instant.ofEpochMilli(time);
+            return new Prices(tariff, at, tariff.priceAt(at));
+        }
+
+        /** The units of a transaction of an encoded size whose call uses some resources. */
+        public long units(long resources, int size) {
+            return Fee.units(resources, (long) size * tariff.terms().unitsPerByte());
+        }
+
+        /** The state key of an account's balance. */
+        public HashedKey balanceKey(AccountId account) {
+            return new TokenBalances(tariff.asset()).keyOf(account);
+        }
+    }
+
+    /** The verdict on a transaction's fee. */
+    public sealed interface Charge {
+        /** It cannot be in a block now. */
+        record Refused(Violation violation) implements Charge {}
+
+        /** It is free, at the cost of the allowance under a state key. */
+        record Free(HashedKey allowance, long unitsUsed) implements Charge {}
+
+        /** Its payer's balance, under a state key, covers the most that it can cost now. */
+        record Covered(HashedKey key, Amount balance, Amount ceiling) implements Charge {}
+    }
+
+    private final Payers payers;
+
+    FeeRules(Payers payers) {
+        this.payers = payers;
+    }
 
     /** The first state of the contract {@code fees}. */
     public static Map<Bytes, Bytes> first(Economy economy, long timestamp) {
-        StateValue<Tariff> row = BuiltInContracts.FEES.tariff();
         Tariff first = new Tariff(FeesContract.asset(economy), economy.fees(), Instant.ofEpochMilli(timestamp), 0);
-        return Map.of(row.stateKey(), row.encode(first));
+        return Map.of(TARIFF.key().key(), BuiltInContracts.FEES.tariff().encode(first));
     }
 
     static Tariff tariff(StateReads state) {
-        return BuiltInContracts.FEES.tariff().get(state.of(FeesContract.ID)).orElseThrow();
+        return BuiltInContracts.FEES
+                .tariff()
+                .get(key -> Optional.ofNullable(state.get(TARIFF)))
+                .orElseThrow();
+    }
+
+    /** Why a transaction that offers a fee is invalid on a ledger without fees. */
+    public static Violation needlessFee() {
+        return new Violation.NeedlessFee("this ledger has no fees; send the transaction without one");
+    }
+
+    /** Judges a transaction of an encoded size. Of the state it reads one balance if the transaction offers a fee. */
+    public Charge assess(Transaction body, int size, Prices prices, StateReads state) {
+        if (body.fee().isEmpty()) {
+            return assessFree(body, prices.time(), state);
+        }
+        Fee fee = body.fee().get();
+        Amount ceiling = Fee.cost(prices.basePrice() + fee.tip(), prices.units(body.resourceLimit(), size));
+        if (fee.max().compareTo(ceiling) < 0) {
+            return underpaid("it offers at most " + fee.max() + ", but can cost " + ceiling + " at the base price of "
+                    + prices.basePrice() + "; offer more, lower its resource limit, or wait for a lower price");
+        }
+        HashedKey key = prices.balanceKey(body.feePayer());
+        Amount balance = TokenBalances.get(state, key);
+        if (balance.compareTo(ceiling) < 0) {
+            return new Charge.Refused(new Violation.Unpaid(
+                    "its payer has " + balance + ", but the fee can be " + ceiling
+                            + "; get more of the ledger's token, or a sponsor",
+                    true));
+        }
+        return new Charge.Covered(key, balance, ceiling);
+    }
+
+    private Charge assessFree(Transaction body, Instant time, StateReads state) {
+        Payer payer = payers.of(body, state, time.toEpochMilli());
+        if (!payer.isReserved()) {
+            return underpaid("transactions pay a fee on this ledger, and this one offers none");
+        }
+        Hash party = payer.account()
+                .map(AccountId::hash)
+                .orElseGet(() -> Sha256.hash(Bytes.utf8("tallystick/allowance " + payer.organisation())));
+        StateMap<Hash, AllowanceUse> allowances = BuiltInContracts.FEES.allowances();
+        long used = allowances
+                .get(state.of(FeesContract.ID), party)
+                .map(use -> use.unitsAt(time))
+                .orElse(0L);
+        return used < AllowanceUse.UNITS_PER_DAY
+                ? new Charge.Free(HashedKey.of(StateKey.of(FeesContract.ID, allowances.stateKey(party))), used)
+                : underpaid("its sender's allowance for free calls is used up; offer a fee, or wait for the refill");
+    }
+
+    private static Charge underpaid(String message) {
+        return new Charge.Refused(new Violation.Unpaid(message, false));
     }
 }

@@ -33,6 +33,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Transaction;
 
@@ -69,17 +70,38 @@ public final class Payers {
 
     private static final List<Bytes> RECOVERY_REQUEST = names(AccountsContract.Recover.class);
 
+    /** What a validator's node sends to the contract {@code staking}. None of them can succeed without end. */
+    private static final List<Bytes> STAKING_DUTIES = Stream.of("OpenRound", "Attest", "CloseRound", "Report")
+            .map(name -> Bytes.utf8(name + '\0'))
+            .toList();
+
     /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
     private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
 
     private final Supplier<ContractSet> contracts;
     private final boolean hasMembers;
+    private final Optional<FeeRules> fees;
     private volatile Roster roster = new Roster(null, 1, Map.of(), Map.of());
 
     /** With the contracts in force; {@code hasMembers} for a closed or hybrid network. */
     public Payers(Supplier<ContractSet> contracts, boolean hasMembers) {
+        this(contracts, hasMembers, false);
+    }
+
+    /** The same for the ledger of a genesis. */
+    public Payers(Supplier<ContractSet> contracts, Genesis genesis) {
+        this(contracts, genesis.lists(MembersContract.ID), genesis.economy().isPresent());
+    }
+
+    Payers(Supplier<ContractSet> contracts, boolean hasMembers, boolean hasFees) {
         this.contracts = contracts;
         this.hasMembers = hasMembers;
+        this.fees = hasFees ? Optional.of(new FeeRules(this)) : Optional.empty();
+    }
+
+    /** Empty on a ledger without an economy. */
+    public Optional<FeeRules> fees() {
+        return fees;
     }
 
     /** An encoded call begins with the name of its record and a zero byte. */
@@ -98,6 +120,11 @@ public final class Payers {
     /** Whether a transaction uploads code, or removes an upload. */
     static boolean isUpload(Transaction body) {
         return body.contract().equals(RegistryContract.ID) && isOneOf(UPLOAD_CALLS, body.call());
+    }
+
+    /** Whether a transaction is one of the calls by which validators keep the rounds of staking going. */
+    static boolean isStakingDuty(Transaction body) {
+        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_DUTIES, body.call());
     }
 
     /** Whether the success of a transaction entitles an account to a free objection. */
@@ -191,6 +218,8 @@ public final class Payers {
         } else if (hasMembers && AdmissionRules.isExemptObjection(body, state)) {
             return Optional.of(
                     new Payer(Purpose.OBJECTION, ordinary(body, state).organisation(), Optional.empty()));
+        } else if (fees.isPresent() && isStakingDuty(body) && takesPartInRounds(body.sender(), state)) {
+            return alone(Purpose.NODES, body);
         }
         return Optional.empty();
     }
@@ -210,6 +239,12 @@ public final class Payers {
         return GovernanceState.decided(state.of(GovernanceContract.ID))
                 .flatMap(config -> RegistryState.votingKey(config.validators(), sender))
                 .isPresent();
+    }
+
+    /** A candidate that a round has called attests too, before it has a seat. */
+    private static boolean takesPartInRounds(AccountId sender, StateReads state) {
+        return isValidator(sender, state)
+                || BuiltInContracts.STAKING.isCalled(state.of(Genesis.STAKING_CONTRACT), sender);
     }
 
     /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */

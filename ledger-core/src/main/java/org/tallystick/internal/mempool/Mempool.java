@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
-import org.tallystick.api.Rejection.Reason;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.AccountValidator.Violation;
-import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.mempool.MempoolGate.Verdict;
 import org.tallystick.internal.mempool.MempoolShares.Held;
+import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
@@ -34,13 +34,17 @@ import org.tallystick.model.Transaction;
 /**
  * The transactions that have been accepted and are not final. They leave when they, or others with their sequence numbers,
  * are final, or when no block may include them. Bounded by {@link MempoolLimits} and shared by payer ({@link MempoolShares});
- * at a bound new ones are rejected and none is evicted for them. Safe for use by several threads.
+ * at a bound new ones are rejected, unless they outbid others in the {@link FeeMarket}. Safe for use by several threads.
  */
 public final class Mempool {
     /** The result of offering a transaction. */
     public sealed interface Admission {
-        /** It is held now; {@code ready} when it could be ordered at once. */
-        record Added(boolean ready) implements Admission {}
+        /** It is held now, in place of the {@code displaced}; {@code ready} when it could be ordered at once. */
+        record Added(boolean ready, List<Dropped> displaced) implements Admission {
+            public Added(boolean ready) {
+                this(ready, List.of());
+            }
+        }
 
         /** It was held already. */
         record Known() implements Admission {}
@@ -60,10 +64,13 @@ public final class Mempool {
     private static final long GIVE_AGAIN_MS = 10_000;
     private static final String OVER_QUOTA =
             "its payer's quota was used up while it waited; send the same transaction again when the quota has refilled";
+    private static final String UNPAYABLE =
+            "the price rose above its offer, or its payer's balance fell, while it waited";
     private static final String NO_ROOM_TO_PARK =
             "an earlier transaction of its lane was dropped, and too many wait for earlier ones; send both again";
 
-    private final MempoolLimits limits;
+    private final FeeMarket market;
+    private final MempoolGate gate;
     private final AccountValidator rules;
     private final Payers payers;
     private final MempoolShares shares;
@@ -80,10 +87,11 @@ public final class Mempool {
     }
 
     public Mempool(MempoolLimits limits, AccountValidator rules, Payers payers) {
-        this.limits = limits;
         this.rules = rules;
         this.payers = payers;
         this.shares = new MempoolShares(limits, payers.hasMembers());
+        this.market = new FeeMarket(limits.maxPerSender());
+        this.gate = new MempoolGate(limits, rules, payers, shares, market, leftOut);
     }
 
     /**
@@ -101,17 +109,46 @@ public final class Mempool {
             return new Admission.Known();
         }
         Transaction body = transaction.transaction().body();
-        Offer offer = judge(transaction, state, now, since);
+        Verdict offer = judge(transaction, state, now, since);
         if (offer.rejection() != null) {
             return new Admission.Rejected(offer.rejection());
         }
+        List<Dropped> displaced = offer.prices() == null ? List.of() : displace(offer);
         Held held = shares.add(transaction, offer.payer(), since);
+        if (offer.prices() != null) {
+            market.add(held, offer.lane(), offer.prices(), offer.replaced());
+        }
         lanes.putIfAbsent(PendingLane.Key.of(transaction), offer.lane());
         offer.lane().put(held);
         byId.put(transaction.id(), held);
         byLeaf.put(transaction.leaf(), held);
         earliestExpiry = Math.min(earliestExpiry, body.validUntil());
-        return new Admission.Added(body.sequence() < offer.lane().readyEnd());
+        return new Admission.Added(body.sequence() < offer.lane().readyEnd(), displaced);
+    }
+
+    /** Other nodes may still hold what is displaced here, so it may yet become final. */
+    private List<Dropped> displace(Verdict verdict) {
+        List<Dropped> dropped = new ArrayList<>();
+        for (Held outbid : verdict.evicted()) {
+            dropped.add(new Dropped(
+                    outbid.transaction, "the mempool was full, and another transaction offered more", false));
+        }
+        dropped.addAll(remove(verdict.evicted(), this::forget)); // no fault of their payers
+        Held replaced = verdict.replaced();
+        if (replaced != null) {
+            verdict.lane().remove(replaced.sequence());
+            forgetUnpaid(replaced);
+            dropped.add(new Dropped(replaced.transaction, "a transaction with a higher tip replaced it", false));
+        }
+        return dropped;
+    }
+
+    /** Why {@link #add} would reject a transaction even if its signatures are good; empty also for one that is held. */
+    synchronized Optional<Rejection> objection(
+            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
+        return byId.containsKey(transaction.id())
+                ? Optional.empty()
+                : Optional.ofNullable(judge(transaction, head.get(), now, since).rejection());
     }
 
     /** Whether {@link #add} would take a transaction if its signatures are good; far cheaper than checking those. */
@@ -126,65 +163,32 @@ public final class Mempool {
         shares.leftUnpaid(payer, sender);
     }
 
-    /** Either a rejection, or the lane that a transaction goes into and who pays for it; the other parts are null. */
-    private record Offer(Rejection rejection, PendingLane lane, Payer payer) {
-        static Offer rejected(Reason reason, String message) {
-            return new Offer(new Rejection(reason, message), null, null);
+    /** The same with the credit of the account that would have paid its fee. */
+    synchronized void verifiedInVain(Payer payer, Transaction body) {
+        verifiedInVain(payer, body.sender());
+        if (body.fee().isPresent()) {
+            market.credit().leftUnpaid(body.feePayer());
         }
     }
 
-    private Offer judge(EncodedTransaction transaction, StateReads state, long now, long since) {
-        Transaction body = transaction.transaction().body();
-        Optional<Violation> violation = rules.check(transaction.transaction(), state, now);
-        long expected = body.sequence();
-        if (violation.isPresent()) {
-            if (!(violation.get() instanceof Violation.SequenceGap gap)
-                    || body.sequence() - gap.expected() > limits.maxAhead()) {
-                return Offer.rejected(reasonOf(violation.get()), violation.get().message());
-            }
-            expected = gap.expected();
-        }
-        if (leftOut.containsKey(transaction.id())) {
-            return Offer.rejected(Reason.BAD_CALL, leftOut.get(transaction.id()));
-        }
-        PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
-        if (lane == null) {
-            lane = new PendingLane(expected);
-        } else if (lane.held.containsKey(body.sequence())) {
-            return Offer.rejected(
-                    Reason.SEQUENCE_TAKEN,
-                    "another transaction with sequence " + body.sequence() + " of lane " + body.lane() + " is pending");
-        }
-        Bill bill = payers.bill(body, transaction.size(), state, now);
+    private Verdict judge(EncodedTransaction transaction, StateReads state, long now, long since) {
         organisations = payers.organisations(state);
-        Optional<Rejection> noRoom =
-                shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations, since);
-        return new Offer(noRoom.orElse(null), lane, bill.payer());
-    }
-
-    private static Reason reasonOf(Violation violation) {
-        if (violation instanceof Violation.Expired) {
-            return Reason.EXPIRED;
-        } else if (violation instanceof Violation.ValidTooLong) {
-            return Reason.VALID_TOO_LONG;
-        } else if (violation instanceof Violation.LaneTooHigh) {
-            return Reason.LANE_TOO_HIGH;
-        } else if (violation instanceof Violation.ResourceLimit) {
-            return Reason.RESOURCE_LIMIT;
-        } else if (violation instanceof Violation.SequenceUsed) {
-            return Reason.SEQUENCE_USED;
-        } else if (violation instanceof Violation.SequenceGap) {
-            return Reason.SEQUENCE_TOO_HIGH;
-        }
-        return violation instanceof Violation.NotAdmitted ? Reason.NOT_ADMITTED : Reason.WRONG_SIGNERS;
+        PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
+        return gate.judge(transaction, lane, state, organisations, now, since);
     }
 
     /**
      * The transactions that could be ordered now: a list for each payer, reserved ones first, with at most {@code max}
      * each. Within a list the accounts take turns; lanes are in order of arrival, and a lane in order of sequence.
+     * With fees, higher tips go before all that.
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
-        return shares.candidates(lanes.values(), max);
+        if (payers.fees().isEmpty()) {
+            return shares.candidates(lanes.values(), max);
+        }
+        return shares.candidates(lanes.values(), Integer.MAX_VALUE).stream()
+                .map(ofPayer -> FeeMarket.byTip(ofPayer).subList(0, Math.min(max, ofPayer.size())))
+                .toList();
     }
 
     /** Whether several organisations have sent transactions lately, even if only one has some pending now. */
@@ -195,6 +199,12 @@ public final class Mempool {
     /** See {@link MempoolShares#ahead}. */
     synchronized int ahead(Payer payer, AccountId sender, int unchecked) {
         return shares.ahead(payer, sender, unchecked);
+    }
+
+    /** The same for a transaction, which with a fee goes before those with a lower tip. */
+    synchronized int ahead(Payer payer, Transaction body, int unchecked) {
+        int inTurns = ahead(payer, body.sender(), unchecked);
+        return body.fee().isPresent() ? market.ahead(body, inTurns) : inTurns;
     }
 
     /**
@@ -215,7 +225,9 @@ public final class Mempool {
                 Held own = lane.held.get(sequence);
                 if (own != null && !own.transaction.id().equals(transaction.id())) {
                     dropped.add(new Dropped(own.transaction, "another transaction took its sequence number", true));
-                    shares.leftUnpaid(own.payer(), own.body().sender());
+                    verifiedInVain(own.payer(), own.body());
+                } else if (own != null && own.bid != null) {
+                    market.credit().paid(own.body().feePayer());
                 }
                 lane.passed(sequence);
                 forget(own);
@@ -284,7 +296,9 @@ public final class Mempool {
         return keepOnly(
                 "its account has other keys now, or is no longer admitted",
                 true,
-                held -> !(changed.test(held.body().sender()) || mayBeExempt(held))
+                held -> !(changed.test(held.body().sender())
+                                || changed.test(held.body().feePayer())
+                                || mayBeExempt(held))
                         || rules.checkSender(held.transaction.transaction(), state)
                                 .isEmpty());
     }
@@ -319,33 +333,17 @@ public final class Mempool {
         if (!payers.hasMembers() || byId.isEmpty()) {
             return List.of();
         }
-        Set<AccountId> charged = new HashSet<>();
-        included.forEach(
-                transaction -> charged.add(transaction.transaction().body().sender()));
-        Map<Payer, QuotaUse> low =
-                shares.runningShort((payer, sender) -> payers.bill(payer, sender, state, now), charged);
-        if (low.isEmpty()) {
-            return List.of();
-        }
-        return keepOnly(OVER_QUOTA, false, held -> {
-            Transaction body = held.body();
-            Payer payer = held.payer();
-            if (payer.isReserved()) { // its organisation may pay instead
-                int size = held.transaction.size();
-                return !low.containsKey(payer)
-                        || payers.bill(body, size, state, now)
-                                .shortfall(body, size)
-                                .isEmpty();
-            }
-            Payer account = new Payer(payer.purpose(), payer.organisation(), Optional.of(body.sender()));
-            return covers(low.get(payer), held) && covers(low.get(account), held);
-        });
+        return gate.withinQuota(included, state, now)
+                .map(fits -> keepOnly(OVER_QUOTA, false, fits))
+                .orElse(List.of());
     }
 
-    private static boolean covers(QuotaUse lowOrNull, Held held) {
-        return lowOrNull == null
-                || Bill.shortfall(lowOrNull, held.body(), held.transaction.size(), 0)
-                        .isEmpty();
+    /** Drops what the price or a balance no longer allows; {@code changed} says which state keys may have changed. */
+    public synchronized List<Dropped> dropUnpayable(
+            Predicate<HashedKey> changed, StateReads state, long now, long steady) {
+        market.credit().advanceTo(steady);
+        Set<Held> unpayable = market.unpayable(Prices.of(state, now), state, changed);
+        return unpayable.isEmpty() ? List.of() : keepOnly(UNPAYABLE, false, held -> !unpayable.contains(held));
     }
 
     private List<Dropped> keepOnly(String reason, boolean forGood, Predicate<Held> fits) {
@@ -359,7 +357,7 @@ public final class Mempool {
                 }
             }
         }
-        dropped.addAll(remove(unfit));
+        dropped.addAll(remove(unfit, this::forgetUnpaid));
         return dropped;
     }
 
@@ -369,12 +367,12 @@ public final class Mempool {
      *
      * @return the later ones that found no room
      */
-    private List<Dropped> remove(List<Held> gone) {
+    private List<Dropped> remove(List<Held> gone, Consumer<Held> forget) {
         Set<PendingLane.Key> broken = new LinkedHashSet<>();
         for (Held held : gone) {
             PendingLane.Key key = PendingLane.Key.of(held.transaction);
             lanes.get(key).remove(held.sequence());
-            forgetUnpaid(held);
+            forget.accept(held);
             broken.add(key);
         }
         List<Dropped> dropped = new ArrayList<>();
@@ -402,7 +400,7 @@ public final class Mempool {
      */
     public synchronized List<Dropped> evict(Hash id) {
         Held gone = byId.get(id);
-        return gone == null ? List.of() : remove(List.of(gone));
+        return gone == null ? List.of() : remove(List.of(gone), this::forgetUnpaid);
     }
 
     /** The same for one that cannot be executed here; it is taken no more as long as it is remembered. */
@@ -433,7 +431,7 @@ public final class Mempool {
 
     private void forgetUnpaid(Held gone) {
         forget(gone);
-        shares.leftUnpaid(gone.payer(), gone.body().sender());
+        verifiedInVain(gone.payer(), gone.body());
     }
 
     private void forget(Held gone) {
@@ -441,6 +439,9 @@ public final class Mempool {
             byId.remove(gone.transaction.id());
             byLeaf.remove(gone.transaction.leaf());
             shares.remove(gone);
+            if (gone.bid != null) {
+                market.remove(gone.bid);
+            }
         }
     }
 

@@ -67,6 +67,7 @@ final class MempoolShares {
     static final class Held {
         final EncodedTransaction transaction;
         final long since;
+        FeeMarket.Bid bid; // null unless it offers a fee
         private final Sender sender;
         private boolean ready;
 
@@ -92,6 +93,9 @@ final class MempoolShares {
             if (ready != now) {
                 ready = now;
                 sender.held.makeReady(now ? 1 : -1, transaction.size());
+                if (bid != null) {
+                    bid.setReady(now);
+                }
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +22,13 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.Payers;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.peers.PeerNetwork;
-import org.tallystick.model.AccountId;
+import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -70,6 +72,7 @@ public final class TransactionAdmission {
     private final LoadShedder gate;
     private final Payers payers;
     private final RejectionMeter rejections;
+    private final FeeScreen screen; // null on a ledger without fees
     /** By {@link Client}; for the application's own transactions, which are not forged, by payer. */
     private final Backlog ofApplication = new Backlog(16_384, 128L << 20);
     /** By the organisation of the peer. Separate, so that the application is served however busy peers are. */
@@ -112,6 +115,9 @@ public final class TransactionAdmission {
         this.gate = gate;
         this.payers = payers;
         this.rejections = rejections;
+        this.screen = payers.fees()
+                .map(rules -> new FeeScreen(rules, chain, clock, peerNetwork))
+                .orElse(null);
         this.queue = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), checks);
         this.lastWarning = runtime.nanoTime() - 2_000_000_000;
     }
@@ -123,14 +129,18 @@ public final class TransactionAdmission {
         }
         Payer payer;
         try {
+            Optional<Rejection> unpaid = screen == null ? Optional.empty() : screen.check(signed.body());
+            if (unpaid.isPresent()) {
+                rejections.count(unpaid.get().reason());
+                return rejected(unpaid.get());
+            }
             payer = payerOf(signed.body());
         } catch (StorageException e) {
             return rejected(new Rejection(Reason.NOT_RUNNING, "the node cannot read its store: " + e.getMessage()));
         }
         Object source = client.isPresent() ? new Client(client.get(), payer.isReserved()) : payer;
-        AccountId sender = signed.body().sender();
-        if (isTooMuch(payer, sender, source)) { // first, as it costs least
-            if (source instanceof Client && isOwn(payer) && isTooMuch(payer, sender, payer)) {
+        if (isTooMuch(payer, signed.body(), source)) { // first, as it costs least
+            if (source instanceof Client && isOwn(payer) && isTooMuch(payer, signed.body(), payer)) {
                 rejections.warn(Reason.BUSY, payer); // the payer is overloaded, whatever this client has sent
             }
             return busy(source, "the node is overloaded: too many pending transactions; retry later");
@@ -169,7 +179,7 @@ public final class TransactionAdmission {
      * ordered first, so a flood makes the node busy for the flooder alone. A sender within the node's share of the minimum
      * queue is never rejected: else one busy application could leave nothing to those of other nodes.
      */
-    private boolean isTooMuch(Payer payer, AccountId sender, Object source) {
+    private boolean isTooMuch(Payer payer, Transaction body, Object source) {
         int validators = chain.head().epochInfo().config().validators().size();
         if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
             return false;
@@ -179,7 +189,7 @@ public final class TransactionAdmission {
         if (waiting < LoadShedder.FEW) {
             return false;
         }
-        long ahead = Math.min(pending, mempool.ahead(payer, sender, ofApplication.count(source)));
+        long ahead = Math.min(pending, mempool.ahead(payer, body, ofApplication.count(source)));
         return gate.isTooMuch((int) (ahead * waiting / pending));
     }
 
@@ -211,13 +221,22 @@ public final class TransactionAdmission {
             EncodedTransaction transaction, Payer payer, Object source, CompletableFuture<SubmitResult> future) {
         Admission admission = admit(transaction);
         if (admission instanceof Admission.Rejected rejected) {
-            if (!(source instanceof Client) || isOwn(payer)) {
-                rejections.warn(rejected.rejection().reason(), payer);
-            }
-            answer(transaction, future, rejected.rejection());
+            rejectOwn(transaction, payer, source, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
             spreader.fresh(transaction);
         }
+    }
+
+    private void rejectOwn(
+            EncodedTransaction transaction,
+            Payer payer,
+            Object source,
+            CompletableFuture<SubmitResult> future,
+            Rejection rejection) {
+        if (!(source instanceof Client) || isOwn(payer)) {
+            rejections.warn(rejection.reason(), payer);
+        }
+        answer(transaction, future, rejection);
     }
 
     /** A transaction that is rejected because it is final already has its outcome. */
@@ -237,9 +256,14 @@ public final class TransactionAdmission {
     /** A transaction came from a peer. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
         Object source = sourceOf(from);
-        if (lifecycle.isAlive() && ofPeers.reserve(source, payload.length)) { // else the sender repeats it if necessary
-            queue.addForeign(source, foreign(from, source, claimedId, payload));
+        if (lifecycle.isAlive() && listensTo(from) && ofPeers.reserve(source, payload.length)) {
+            queue.addForeign(
+                    source, foreign(from, source, claimedId, payload)); // else the sender repeats it if necessary
         }
+    }
+
+    private boolean listensTo(NodeId peer) {
+        return screen == null || screen.listensTo(peer);
     }
 
     /** The nodes of an organisation are one source, so that it gains nothing by running many. */
@@ -264,8 +288,10 @@ public final class TransactionAdmission {
             peerNetwork.penalize(from, "a transaction with a wrong id");
             return Optional.empty();
         }
-        boolean wanted = mempool.find(claimedId).isEmpty()
-                && (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
+        boolean wanted = (screen == null || screen.passes(from, transaction))
+                && mempool.find(claimedId).isEmpty()
+                && ((screen == null && !payers.hasMembers())
+                        || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
                 && checks.checkForm(transaction).isEmpty();
         return wanted ? Optional.of(transaction) : Optional.empty();
     }
@@ -280,7 +306,11 @@ public final class TransactionAdmission {
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
-                return Optional.of(transaction);
+                Optional<Rejection> objection = screen == null
+                        ? Optional.empty()
+                        : mempool.objection(transaction, chain::head, clock.now(), clock.steady());
+                objection.ifPresent(rejection -> rejectOwn(transaction, payer, source, future, rejection));
+                return objection.isEmpty() ? Optional.of(transaction) : Optional.empty();
             }
 
             @Override
@@ -309,7 +339,8 @@ public final class TransactionAdmission {
 
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
-                Optional<EncodedTransaction> transaction = read(decoder, from, claimedId, payload);
+                Optional<EncodedTransaction> transaction =
+                        listensTo(from) ? read(decoder, from, claimedId, payload) : Optional.empty();
                 if (transaction.isEmpty()
                         || underWay.putIfAbsent(transaction.get().leaf(), new CompletableFuture<>()) != null) {
                     return Optional.empty(); // of the same bytes the same will be found
@@ -324,6 +355,9 @@ public final class TransactionAdmission {
                     admitForeign(from, transaction);
                 } else {
                     peerNetwork.penalize(from, "a transaction with a bad signature");
+                    if (screen != null) {
+                        screen.sentForged(from);
+                    }
                 }
             }
 
@@ -344,14 +378,19 @@ public final class TransactionAdmission {
         } else if (admission instanceof Admission.Rejected rejected
                 && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that one a block may have overtaken
             Transaction body = transaction.transaction().body();
-            mempool.verifiedInVain(payerOf(body), body.sender());
+            mempool.verifiedInVain(payerOf(body), body);
         }
     }
 
     private Admission admit(EncodedTransaction transaction) {
         Admission admission = mempool.add(transaction, chain::head, clock.now(), clock.steady());
-        if (admission instanceof Admission.Added added && added.ready()) {
-            tellWork();
+        if (admission instanceof Admission.Added added) {
+            if (!added.displaced().isEmpty()) {
+                added.displaced().forEach(submissions::drop);
+            }
+            if (added.ready()) {
+                tellWork();
+            }
         }
         return admission;
     }
@@ -399,6 +438,16 @@ public final class TransactionAdmission {
     /** Drops what the quotas no longer cover after a final block. On the ledger thread. */
     public void dropOverQuota(List<EncodedTransaction> included) {
         mempool.dropOverQuota(included, chain.head(), clock.now()).forEach(submissions::drop);
+    }
+
+    /** Drops what cannot pay after some final blocks, or with none after a snapshot. On the ledger thread. */
+    public void dropUnpayable(List<BlockState> blocks) {
+        if (screen != null) {
+            Predicate<HashedKey> changed = key -> blocks.isEmpty()
+                    || blocks.stream().anyMatch(block -> block.changes().containsKey(key));
+            mempool.dropUnpayable(changed, chain.head(), clock.now(), clock.steady())
+                    .forEach(submissions::drop);
+        }
     }
 
     /** Reports the number of pending transactions to the engine, once for all that arrive before it reads. */

@@ -149,6 +149,12 @@ public final class TransactionValidator {
                     TransactionSignature witness = witnesses.get(j);
                     checks.add(new SignatureCheck(witness.key(), message, witness.signature()));
                 }
+                List<TransactionSignature> ofSponsor = transaction.transaction().sponsorWitnesses();
+                for (int j = 0; j < ofSponsor.size(); j++) {
+                    Bytes consent = Bytes.wrap(TransactionCodec.sponsorMessage(chainId, transaction.id()));
+                    checks.add(new SignatureCheck(
+                            ofSponsor.get(j).key(), consent, ofSponsor.get(j).signature()));
+                }
             }
             ends[i] = checks.size();
         }

@@ -45,6 +45,7 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.query.AccountLanes;
+import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
@@ -408,7 +409,13 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public AccountClient account(AccountId account, List<Signer> signers) {
-        return new SigningAccountClient(this, lanes, owner.pauses(), account, signers);
+        return new SigningAccountClient(
+                this,
+                lanes,
+                owner.pauses(),
+                account,
+                signers,
+                genesis().economy().map(FeePolicy::of));
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
@@ -198,7 +197,7 @@ public final class NodeFactory {
     private void admitTransactions() {
         Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
-        Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis.lists(MembersContract.ID));
+        Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis);
         mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();

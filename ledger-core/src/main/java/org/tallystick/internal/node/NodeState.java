@@ -26,6 +26,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
@@ -126,6 +127,12 @@ final class NodeState implements LedgerState {
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
         return owner.read(node -> node.queries().nextSequence(account, lane));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
+        return owner.read(node ->
+                node.queries().quote(sender, contract, call, node.clock().now()));
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 
 /**
@@ -76,6 +77,11 @@ public final class AccountLanes {
      */
     long oneOf(long highest) {
         return highest - pauses.runtime().random().nextLong(highest / 16 + 1);
+    }
+
+    /** A resource limit a little above a quoted one, for the same reason. */
+    long justAbove(long quoted) {
+        return Fee.units(quoted, pauses.runtime().random().nextLong(1_024));
     }
 
     /** Takes a lane as soon as one is free; fails with {@link SubmitException} when none is in time. */

@@ -36,6 +36,7 @@ import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
+import org.tallystick.internal.execution.FeeQuoter;
 import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
@@ -48,6 +49,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
@@ -186,6 +188,16 @@ public final class QueryService {
             try (ChainView view = chain.view()) {
                 ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
                 return new PreviewMaker(contracts.reading(view.head()), review, view, reader).make(proposal, time);
+            }
+        });
+    }
+
+    /** What a call should offer at a time in milliseconds. */
+    public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call, long time) {
+        return read(ofContracts, () -> {
+            try (ChainView view = chain.view()) {
+                return new FeeQuoter(contracts.reading(view.head()), view.head(), view::state, time)
+                        .quote(sender, contract, call);
             }
         });
     }

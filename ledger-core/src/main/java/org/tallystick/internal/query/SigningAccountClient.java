@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
@@ -24,17 +26,26 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
  * Signs the calls of one account. Holds no state of its own: all clients of an account share its {@link AccountLanes}, so an
  * application may ask for one as often as it likes.
+ *
+ * @param fees empty on a ledger without an economy
  */
 public record SigningAccountClient(
-        Ledger ledger, AccountLanes lanes, RetryDelays pauses, AccountId id, List<Signer> signers)
+        Ledger ledger,
+        AccountLanes lanes,
+        RetryDelays pauses,
+        AccountId id,
+        List<Signer> signers,
+        Optional<FeePolicy> fees)
         implements AccountClient {
     private static final Duration VALID_FOR = Duration.ofSeconds(60);
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -45,6 +56,31 @@ public record SigningAccountClient(
         if (signers.isEmpty()) {
             throw new IllegalArgumentException("an account needs at least one signer");
         }
+    }
+
+    /** For a ledger without an economy. */
+    public SigningAccountClient(
+            Ledger ledger, AccountLanes lanes, RetryDelays pauses, AccountId id, List<Signer> signers) {
+        this(ledger, lanes, pauses, id, signers, Optional.empty());
+    }
+
+    @Override
+    public AccountClient withFeeLimit(Amount limit) {
+        return paying(policy -> policy.withLimit(limit));
+    }
+
+    @Override
+    public AccountClient withTip(long tip) {
+        return paying(policy -> policy.withTip(tip));
+    }
+
+    @Override
+    public AccountClient sponsoredBy(AccountId sponsor, Signer... keys) {
+        return paying(policy -> policy.sponsoredBy(sponsor, List.of(keys)));
+    }
+
+    private AccountClient paying(UnaryOperator<FeePolicy> change) {
+        return new SigningAccountClient(ledger, lanes, pauses, id, signers, fees.map(change));
     }
 
     @Override
@@ -95,6 +131,27 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
+        List<CompletableFuture<Optional<Fee.Quote>>> quotes = new ArrayList<>();
+        for (Call<?> call : calls) {
+            ContractCodec codec = ledger.state().codec(call.getClass());
+            quotes.add(
+                    fees.isEmpty()
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : ledger.state().quote(id, codec.id(), codec.encode(call)));
+        }
+        return CompletableFuture.allOf(quotes.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(quoted -> signInOneLane(
+                        calls, quotes.stream().map(CompletableFuture::join).toList()));
+    }
+
+    /** A trial cannot tell what a call needs after those before it, so each gets the highest limit of all. */
+    private CompletableFuture<List<SignedTransaction>> signInOneLane(
+            List<Call<?>> calls, List<Optional<Fee.Quote>> quotes) {
+        long limit = quotes.stream()
+                .flatMap(Optional::stream)
+                .mapToLong(Fee.Quote::resourceLimit)
+                .max()
+                .orElse(0);
         long validUntil = lanes.validUntil(VALID_FOR);
         return lanes.take(id, validUntil).thenApply(slot -> {
             try {
@@ -102,7 +159,9 @@ public record SigningAccountClient(
                 List<SignedTransaction> signed = new ArrayList<>();
                 for (Call<?> call : calls) {
                     ContractCodec codec = ledger.state().codec(call.getClass());
-                    signed.add(signAt(slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil));
+                    Optional<Fee.Quote> quote = quotes.get(signed.size()).map(own -> own.withResourceLimit(limit));
+                    signed.add(signAt(
+                            slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil, quote));
                 }
                 slot.sequence = first + calls.size() - 1; // the lane is taken until the last of them has ended
                 return signed;
@@ -167,9 +226,18 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {
+        return fees.isEmpty()
+                ? sign(contract, call, validUntil, Optional.empty())
+                : ledger.state()
+                        .quote(id, contract, call)
+                        .thenCompose(quote -> sign(contract, call, validUntil, quote));
+    }
+
+    private CompletableFuture<SignedTransaction> sign(
+            ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
         return lanes.take(id, validUntil).thenApply(slot -> {
             try {
-                return signAt(slot.lane, slot.sequence, contract, call, validUntil);
+                return signAt(slot.lane, slot.sequence, contract, call, validUntil, quote);
             } catch (RuntimeException | Error e) {
                 lanes.release(slot);
                 throw e;
@@ -177,14 +245,20 @@ public record SigningAccountClient(
         });
     }
 
-    private SignedTransaction signAt(int lane, long sequence, ContractId contract, Bytes call, long validUntil) {
-        Transaction body = Transaction.builder(ledger.chainId(), id)
+    private SignedTransaction signAt(
+            int lane, long sequence, ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
+        long maxLimit = lanes.oneOf(ledger.config().parameters().maxResourceLimit());
+        Transaction.Builder body = Transaction.builder(ledger.chainId(), id)
                 .place(lane, sequence)
                 .validUntil(Instant.ofEpochMilli(validUntil))
                 .call(contract, call)
-                .resourceLimit(lanes.oneOf(ledger.config().parameters().maxResourceLimit()))
-                .build();
-        return TransactionCodec.sign(body, signers);
+                .resourceLimit(maxLimit);
+        if (quote.isEmpty()) {
+            return TransactionCodec.sign(body.build(), signers);
+        }
+        Fee.Quote varied =
+                quote.get().withResourceLimit(lanes.justAbove(quote.get().resourceLimit()));
+        return fees.orElseThrow().sign(body, varied, maxLimit, signers);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
@@ -197,7 +271,7 @@ public record SigningAccountClient(
     }
 
     /**
-     * Whether a call is to be signed again, because another transaction has its sequence number or the limits have changed.
+     * Whether a call is to be signed again, because another transaction has its sequence number or the limits or the price have changed.
      * Only where the first one can never become final, or the call might be executed twice: it was rejected, so no node has
      * ever accepted it, or it was dropped and its number is used without a receipt for it.
      */
@@ -209,6 +283,10 @@ public record SigningAccountClient(
                             ledger.chain().status(dropped.transactionId()),
                             (next, status) -> next > body.sequence() && status instanceof TransactionStatus.Dropped)
                     .exceptionally(fault -> false);
+        }
+        if (result instanceof SubmitResult.Rejected rejected
+                && rejected.rejection().reason() == Rejection.Reason.FEE_TOO_LOW) {
+            return pauses.after(RETRY);
         }
         return CompletableFuture.completedFuture(result instanceof SubmitResult.Rejected rejected
                 && switch (rejected.rejection().reason()) {

@@ -21,6 +21,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.FeeQuoter;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -31,6 +32,7 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
@@ -130,14 +132,16 @@ final class BenchChain {
         }
     }
 
-    /** The next transaction of an account. */
+    /** The next transaction of an account, with a fee where one is needed. */
     SignedTransaction sign(AccountId sender, ContractId contract, Bytes call) {
-        Transaction body = Transaction.builder(chainId, sender)
+        Transaction.Builder body = Transaction.builder(chainId, sender)
                 .place(0, AccountValidator.nextSequence(state::get, sender, 0))
                 .validUntil(now().plus(VALIDITY))
-                .call(contract, call)
-                .build();
-        return TransactionCodec.sign(body, List.of(signer(sender)));
+                .call(contract, call);
+        new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
+                .quote(sender, contract, call)
+                .ifPresent(quote -> body.resourceLimit(quote.resourceLimit()).fee(Fee.upTo(quote.ample(0, 1))));
+        return TransactionCodec.sign(body.build(), List.of(signer(sender)));
     }
 
     /**
@@ -170,6 +174,11 @@ final class BenchChain {
 
     /** Executes a transaction on a made-up parent. Changes nothing here. */
     private BenchRun run(ContractSet executing, EncodedTransaction transaction) {
+        Execution execution = new Execution(executing, parent(), now().toEpochMilli());
+        return new BenchRun(execution.add(transaction), execution.finish(), execution.lastThrown());
+    }
+
+    private BlockState parent() {
         Hash none = Hash.ZERO;
         BlockHeader header = new BlockHeader(
                 chainId,
@@ -185,7 +194,7 @@ final class BenchChain {
                 none,
                 none,
                 Bytes.EMPTY);
-        BlockState parent = new BlockState(
+        return new BlockState(
                 header,
                 ContractBench.hashOf(height),
                 tree,
@@ -194,8 +203,6 @@ final class BenchChain {
                 new EpochInfo(config, 0),
                 Versions.NONE,
                 ContractBench::hashOf);
-        Execution execution = new Execution(executing, parent, now().toEpochMilli());
-        return new BenchRun(execution.add(transaction), execution.finish(), execution.lastThrown());
     }
 
     /** Reverts as the contract does if it cannot read a call, which a node would reject on submission. */

@@ -91,7 +91,7 @@ public final class ContractBench {
 
     /**
      * With the state that a ledger begins with, and all contracts that its genesis lists. Where the genesis has a contract's code,
-     * that runs. The bench can sign only for accounts of {@link #account}.
+     * that runs. The bench can sign only for accounts of {@link #account}. With an economy they pay fees; see {@link #receipt}.
      *
      * @throws IllegalArgumentException as the other constructor, or if a contract's records do not fit the genesis
      */

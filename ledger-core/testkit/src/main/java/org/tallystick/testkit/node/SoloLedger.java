@@ -10,6 +10,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.attachment.HolderSetup;
@@ -22,6 +23,7 @@ import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Governance;
@@ -52,6 +54,7 @@ public final class SoloLedger {
     private NodeConfig.RuntimeFactory runtime = SystemRuntime::new;
     private final List<Consumer<StoreDamage>> onStoreDamage = new ArrayList<>();
     private boolean hasAbsentValidator;
+    private Optional<Economy> economy = Optional.empty();
     private Optional<Governance> governance = Optional.empty();
 
     /** Adds a contract that the genesis lists without code, and that runs from the host's classes; so it may spy on the node. */
@@ -102,6 +105,12 @@ public final class SoloLedger {
     public SoloLedger governance(Governance value) {
         governance = Optional.of(value);
         return this;
+    }
+
+    /** Lets transactions pay fees. */
+    public SoloLedger economy(Economy value) {
+        economy = Optional.of(value);
+        return contract(new FeesContract());
     }
 
     /** Sets the store. */
@@ -160,7 +169,7 @@ public final class SoloLedger {
                 1_700_000_000_000L,
                 "sequencer",
                 new ValidatorSet(0, validators),
-                false,
+                economy.isPresent(),
                 List.of(),
                 parameters,
                 listed
@@ -171,7 +180,8 @@ public final class SoloLedger {
                         .sorted((a, b) -> a.id().compareTo(b.id()))
                         .toList(),
                 accounts,
-                governance);
+                governance,
+                economy);
     }
 
     /** What the node is made of. */

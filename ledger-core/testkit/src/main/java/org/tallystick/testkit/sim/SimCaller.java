@@ -47,11 +47,13 @@ public final class SimCaller {
         List<SignedTransaction> lastFirst = new ArrayList<>();
         for (Call<?> call : calls) {
             EncodedCall encoded = SimContracts.encode(call);
-            Transaction body = Transaction.builder(GenesisCodec.chainId(cluster.genesis()), account)
-                    .place(7, sequences.merge(account, 1L, Long::sum) - 1)
-                    .validUntil(now().plusSeconds(600))
-                    .call(new ContractId(encoded.contract()), encoded.call())
-                    .build();
+            Transaction body = SimFees.offering(
+                    cluster.genesis(),
+                    0,
+                    Transaction.builder(GenesisCodec.chainId(cluster.genesis()), account)
+                            .place(7, sequences.merge(account, 1L, Long::sum) - 1)
+                            .validUntil(now().plusSeconds(600))
+                            .call(new ContractId(encoded.contract()), encoded.call()));
             lastFirst.add(0, TransactionCodec.sign(body, List.of(key)));
         }
         for (SimMachine machine : cluster.running()) {
@@ -70,11 +72,13 @@ public final class SimCaller {
     /** Submits a call that is expected not to enter a block, and returns the node's answer. */
     public SubmitResult offer(Signer key, Call<?> call) {
         EncodedCall encoded = SimContracts.encode(call);
-        Transaction body = Transaction.builder(GenesisCodec.chainId(cluster.genesis()), SimClient.accountId(key))
-                .place(6, 0)
-                .validUntil(now().plusSeconds(600))
-                .call(new ContractId(encoded.contract()), encoded.call())
-                .build();
+        Transaction body = SimFees.offering(
+                cluster.genesis(),
+                0,
+                Transaction.builder(GenesisCodec.chainId(cluster.genesis()), SimClient.accountId(key))
+                        .place(6, 0)
+                        .validUntil(now().plusSeconds(600))
+                        .call(new ContractId(encoded.contract()), encoded.call()));
         return ask(ledger -> ledger.submit(TransactionCodec.sign(body, List.of(key))));
     }
 

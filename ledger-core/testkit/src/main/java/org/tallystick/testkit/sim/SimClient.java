@@ -128,12 +128,14 @@ final class SimClient {
             return;
         }
         long now = SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000;
-        Transaction body = Transaction.builder(chainId, account)
-                .place(lane, sequence)
-                .validUntil(Instant.ofEpochMilli(now + lifetimeMillis))
-                .call(TokenContract.ID, call())
-                .resourceLimit(resources())
-                .build();
+        Transaction body = SimFees.offering(
+                cluster.genesis(),
+                0,
+                Transaction.builder(chainId, account)
+                        .place(lane, sequence)
+                        .validUntil(Instant.ofEpochMilli(now + lifetimeMillis))
+                        .call(TokenContract.ID, call())
+                        .resourceLimit(resources()));
         current = TransactionCodec.sign(body, List.of(signer));
         currentId = TransactionCodec.id(body);
         attempt = 0;

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.Signer;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
@@ -77,6 +78,16 @@ public final class SimCluster {
     /** With {@code members} above 0 a closed network, in which that many clients' accounts are admitted. */
     public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, int members) {
         this(shape, crypto, nodes, seed, SimGenesis.of(shape, crypto, members));
+    }
+
+    /** An open network with fees; see {@link SimFees#economy}. */
+    public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, Economy economy) {
+        this(
+                shape,
+                crypto,
+                nodes,
+                seed,
+                SimGenesis.builder(shape, crypto, 0).economy(economy).build());
     }
 
     /** With a genesis that has the validators and observers of the shape. */

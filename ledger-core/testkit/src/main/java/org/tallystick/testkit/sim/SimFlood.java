@@ -35,6 +35,7 @@ public final class SimFlood {
     private final Map<Rejection.Reason, Integer> rejected = new EnumMap<>(Rejection.Reason.class);
     private final List<Long> times = new ArrayList<>();
     private int only = -1;
+    private long tip;
     private int wanted;
     private int underWay;
     private int mostUnderWay;
@@ -65,6 +66,12 @@ public final class SimFlood {
                 free.add(new Slot(signer, lane));
             }
         }
+    }
+
+    /** Offers a tip for each unit, on a ledger with fees. */
+    public SimFlood withTip(long perUnit) {
+        tip = perUnit;
+        return this;
     }
 
     /** Wants it all of one machine; otherwise they take turns. */
@@ -118,13 +125,15 @@ public final class SimFlood {
     private SignedTransaction sign(Slot slot) {
         long now = SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000;
         Bytes call = TokenCalls.issue("FLOOD", slot.account, 1);
-        Transaction body = Transaction.builder(chainId, slot.account)
-                .place(slot.lane, slot.sequence)
-                .validUntil(Instant.ofEpochMilli(
-                        now + cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
-                .call(TokenContract.ID, call)
-                .resourceLimit(100_000)
-                .build();
+        Transaction body = SimFees.offering(
+                cluster.genesis(),
+                tip,
+                Transaction.builder(chainId, slot.account)
+                        .place(slot.lane, slot.sequence)
+                        .validUntil(Instant.ofEpochMilli(
+                                now + cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
+                        .call(TokenContract.ID, call)
+                        .resourceLimit(100_000));
         return TransactionCodec.sign(body, List.of(slot.signer));
     }
 

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
@@ -417,6 +419,12 @@ public final class SimNetwork {
             disconnect(pair, "banned: " + reason);
             reconcile(pair, true);
         }
+    }
+
+    /** Has a running machine push a transaction to a peer, past the checks of its own node. */
+    public void pushTransaction(int from, NodeId to, SignedTransaction transaction) {
+        byte[] payload = TransactionCodec.encode(transaction).toArray();
+        endpoints[from].push(List.of(to), Topic.TRANSACTIONS, TransactionCodec.id(transaction.body()), payload);
     }
 
     /** Something under way from one machine to another, which arrives if their connection stays up until then. */

@@ -70,12 +70,15 @@ final class SimRogue {
     private SignedTransaction make(int lane, long sequence, int trick) {
         long now = SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000;
         Bytes call = TokenCalls.issue("ROGUE", account, 1 + chance.nextLong(1000));
-        Transaction body = Transaction.builder(chainId, account)
-                .place(lane, sequence)
-                .validUntil(Instant.ofEpochMilli(trick == EXPIRED ? now + chance.nextLong(2_000) : now + 600_000))
-                .call(TokenContract.ID, call)
-                .resourceLimit(100_000)
-                .build();
+        Transaction body = SimFees.offering(
+                cluster.genesis(),
+                0,
+                Transaction.builder(chainId, account)
+                        .place(lane, sequence)
+                        .validUntil(
+                                Instant.ofEpochMilli(trick == EXPIRED ? now + chance.nextLong(2_000) : now + 600_000))
+                        .call(TokenContract.ID, call)
+                        .resourceLimit(100_000));
         SignedTransaction good = TransactionCodec.sign(body, List.of(signer));
         if (trick != BAD_SIGNATURE) {
             return good;

@@ -1,0 +1,86 @@
+package org.tallystick.internal.execution;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.execution.FeeRules.Charge;
+import org.tallystick.internal.execution.FeeRules.Prices;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Transaction;
+
+/**
+ * Finds what a call should offer, by a trial that changes nothing. For one thread.
+ *
+ * @param state that after the block {@code head}
+ * @param time the present in milliseconds
+ */
+public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state, long time) {
+    /** Added to twice the units of a trial, since the state may change before the call runs. */
+    private static final long MARGIN = 1_000;
+
+    /** The least limit of a call that does not succeed now. It may when earlier calls of its sender are final. */
+    private static final long UNTRIED_LIMIT = 100_000;
+
+    /** More than the bytes of a transaction with one signature and a sponsor's name, without its call. */
+    private static final int ENVELOPE_BYTES = 320;
+
+    private static final int SIGNATURE_BYTES = 100;
+    private static final int UNITS_TO_VERIFY = 500;
+
+    /** Empty when the call needs no fee: on a ledger without an economy, and within an allowance. */
+    public Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {
+        if (!contracts.has(FeesContract.ID)) {
+            return Optional.empty();
+        }
+        long maxLimit = head.epochInfo().config().parameters().maxResourceLimit();
+        Transaction body = Transaction.builder(head.header().chainId(), sender)
+                .place(0, 0)
+                .validUntil(Instant.ofEpochMilli(time))
+                .call(contract, call)
+                .resourceLimit(maxLimit)
+                .build();
+        Prices prices = Prices.of(state, time);
+        FeeRules rules = new Payers(() -> contracts, false, true).fees().orElseThrow();
+        if (rules.assess(body, 0, prices, state) instanceof Charge.Free) {
+            return Optional.empty();
+        }
+        ResourceMeter meter = new ResourceMeter(maxLimit);
+        long least = succeeds(body, meter) ? MARGIN : UNTRIED_LIMIT;
+        long limit = Fee.units(meter.used(), Fee.units(meter.used(), least));
+        return Optional.of(new Fee.Quote(
+                prices.basePrice(),
+                Math.min(maxLimit, limit),
+                prices.units(0, ENVELOPE_BYTES + call.size()),
+                prices.units(UNITS_TO_VERIFY, SIGNATURE_BYTES)));
+    }
+
+    private boolean succeeds(Transaction body, ResourceMeter meter) {
+        ContractCallContext context = new ContractCallContext(
+                contracts,
+                TransactionCodec.id(body),
+                body,
+                head,
+                time,
+                new StateOverlay(state),
+                meter,
+                new StateKeys.Hasher());
+        try {
+            Contract<?> contract = contracts.find(body.contract()).orElseThrow();
+            meter.call(body.call().size());
+            Brake.forQuery().run(() -> ContractSet.run(contract, body.call(), context));
+            return true;
+        } catch (ContractRevert | RuntimeException | Error e) { // of the contract, as in a block
+            context.error(); // throws if the store has failed
+            return false;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package org.tallystick.internal.query;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+
+/**
+ * How a client pays.
+ *
+ * @param offer its {@code max} is the most that the client offers for one transaction
+ * @param sponsorKeys none without a sponsor, and for one that signs elsewhere
+ */
+public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
+    /** The signatures that an offer leaves room for when the sponsor signs elsewhere. */
+    private static final int SIGNATURES_ELSEWHERE = 3;
+
+    public FeePolicy {
+        sponsorKeys = List.copyOf(sponsorKeys);
+    }
+
+    public static FeePolicy of(Economy economy) {
+        return new FeePolicy(Fee.upTo(economy.defaultFeeLimit()), List.of());
+    }
+
+    FeePolicy withLimit(Amount limit) {
+        return new FeePolicy(new Fee(limit, offer.tip(), offer.sponsor()), sponsorKeys);
+    }
+
+    FeePolicy withTip(long tip) {
+        return new FeePolicy(new Fee(offer.max(), tip, offer.sponsor()), sponsorKeys);
+    }
+
+    FeePolicy sponsoredBy(AccountId sponsor, List<Signer> keys) {
+        return new FeePolicy(new Fee(offer.max(), offer.tip(), Optional.of(sponsor)), keys);
+    }
+
+    /**
+     * Sets the fee and the resource limit of a transaction, and signs it.
+     *
+     * @throws SubmitException when the present price is above the limit
+     */
+    SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
+        int ofSponsor =
+                offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? SIGNATURES_ELSEWHERE : sponsorKeys.size();
+        int signatures = signers.size() + ofSponsor;
+        Fee.Quote sized = quote.withResourceLimit(Math.min(
+                maxResourceLimit, Fee.units(quote.resourceLimit(), (signers.size() - 1) * quote.signatureUnits())));
+        Amount least = sized.least(offer.tip(), signatures);
+        if (least.compareTo(offer.max()) > 0) {
+            throw new SubmitException(new SubmitResult.Rejected(new Rejection(
+                    Rejection.Reason.FEE_TOO_LOW,
+                    "the call can cost " + least + ", above this client's fee limit of " + offer.max()
+                            + "; raise the limit, or wait for a lower price")));
+        }
+        Amount max = Collections.min(List.of(offer.max(), sized.ample(offer.tip(), signatures)));
+        body.resourceLimit(sized.resourceLimit()).fee(new Fee(max, offer.tip(), offer.sponsor()));
+        SignedTransaction signed = TransactionCodec.sign(body.build(), signers);
+        return sponsorKeys.isEmpty() ? signed : TransactionCodec.sponsor(signed, sponsorKeys);
+    }
+}

@@ -1,0 +1,272 @@
+package org.tallystick.contract.fees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.fees.FeesContract.AllowanceUse;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.contract.token.TokenContract.Transfer;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Economy.FeeTerms;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.model.Validator;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.TokenCalls;
+
+/** What the ledger charges. */
+class FeesContractTest {
+    private static final long FUNDS = 1_000_000_000;
+    private static final FeeTerms TERMS = new FeeTerms(3, 3_000, 4, 1_000, 10_000);
+    private static final FeeTerms UNAFFORDABLE = new FeeTerms(FeeTerms.MAX_PRICE, FeeTerms.MAX_PRICE, 1_000, 1, 1);
+
+    private final Economy economy = Economy.of(
+                    "TLY", Map.of(id("alice"), Amount.of(FUNDS), id("bob"), Amount.of(FUNDS)))
+            .withFees(TERMS);
+    private final Hash asset = FeesContract.asset(economy);
+    private final Genesis genesis =
+            founding().economy(economy).contract(AccessContract.ID, 1).build();
+    private final ContractBench bench = new ContractBench(genesis);
+    private final AccountId alice = bench.account("alice");
+    private final AccountId bob = bench.account("bob");
+    private final AccountId poor = bench.account("poor");
+    private final AccountId chair = bench.account("chair");
+    private int nextLane = 1;
+
+    private static AccountId id(String name) {
+        return AccountCodec.idOf(MockSigner.numbered(name.hashCode()).publicKey());
+    }
+
+    private static Genesis.Builder founding() {
+        PublicKey key = PrivateKey.fromSeed(new byte[32]).publicKey();
+        return Genesis.builder("open", "bft", Instant.EPOCH)
+                .validator(new Validator("one", MockSigner.numbered(7).publicKey(), new NodeId(key)))
+                .governance(new Governance(List.of(new Governor("chair", id("chair"), key)), 1, 1, 0));
+    }
+
+    private long balance(AccountId account) throws ContractRevert {
+        return bench.query(new TokenContract.BalanceOf(asset, account)).units();
+    }
+
+    private Transaction.Builder transfer(AccountId from, AccountId to, long amount) {
+        return Transaction.builder(GenesisCodec.chainId(genesis), from)
+                .place(nextLane++, 0)
+                .validUntil(bench.now().plusSeconds(60))
+                .call(TokenContract.ID, TokenCalls.transfer(asset, to, amount))
+                .resourceLimit(1_000);
+    }
+
+    private SignedTransaction signed(Transaction.Builder builder) {
+        Transaction body = builder.build();
+        return TransactionCodec.sign(body, List.of(bench.signer(body.sender())));
+    }
+
+    private SignedTransaction sponsoredByBob(AccountId sender) {
+        return signed(transfer(sender, alice, 1).fee(new Fee(Amount.of(50_000), 0, Optional.of(bob))));
+    }
+
+    @Test
+    void aTransactionPaysBasePriceAndTipForItsUnitsAndBytes() throws Exception {
+        SignedTransaction transaction =
+                signed(transfer(alice, poor, 5).fee(new Fee(Amount.of(50_000), 2, Optional.empty())));
+
+        Receipt receipt = bench.execute(transaction);
+
+        long fee = (3 + 2)
+                * (receipt.resourcesUsed()
+                        + 4L * TransactionCodec.encode(transaction).size());
+        assertThat(receipt.fee()).contains(new Fee.Paid(alice, Amount.of(fee)));
+        assertThat(List.of(balance(alice), balance(poor), balance(FeesContract.ACCOUNT)))
+                .containsExactly(FUNDS - 5 - fee, 5L, fee);
+        assertThat(ReceiptCodec.decode(ReceiptCodec.encode(receipt))).isEqualTo(receipt);
+    }
+
+    @Test
+    void aCallCannotSpendItsFeeAndPaysThoughItReverts() throws ContractRevert {
+        assertThatThrownBy(() -> bench.call(alice, new Transfer(asset, bob, Amount.of(FUNDS))))
+                .isInstanceOf(ContractRevert.class);
+
+        assertThat(FUNDS - balance(alice)).isPositive().isEqualTo(balance(FeesContract.ACCOUNT));
+        assertThat(balance(bob)).isEqualTo(FUNDS);
+    }
+
+    @Test
+    void whatCannotPayStandsInNoBlock() {
+        Fee greatest = new Fee(Amount.UNLIMITED, FeeTerms.MAX_PRICE, Optional.empty());
+
+        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1)))).hasMessageContaining("offers none");
+        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
+                .hasMessageContaining("offers at most 5000");
+        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1).fee(greatest))))
+                .hasMessageContaining("its payer has");
+        assertThatThrownBy(() -> bench.call(poor, new Transfer(asset, bob, Amount.of(1))))
+                .hasMessageContaining("its payer has 0");
+        assertThat(Fee.cost(2, Fee.units(Long.MAX_VALUE, 1))).isEqualTo(Amount.UNLIMITED);
+    }
+
+    @Test
+    void aLedgerWithoutAnEconomyTakesNoFee() {
+        Genesis free = founding().contract(TokenContract.ID, 1).build();
+        Transaction body = Transaction.builder(GenesisCodec.chainId(free), alice)
+                .place(0, 0)
+                .validUntil(bench.now().plusSeconds(60))
+                .call(TokenContract.ID, TokenCalls.issue("A", alice, 1))
+                .fee(Fee.upTo(Amount.of(1)))
+                .build();
+
+        assertThatThrownBy(() ->
+                        new ContractBench(free).execute(TransactionCodec.sign(body, List.of(bench.signer(alice)))))
+                .hasMessageContaining("has no fees");
+    }
+
+    @Test
+    void aSponsorPaysForExactlyOneTransactionOnce() throws Exception {
+        SignedTransaction sponsored = TransactionCodec.sponsor(sponsoredByBob(poor), List.of(bench.signer(bob)));
+        SignedTransaction other = sponsoredByBob(poor);
+
+        Fee.Paid paid = bench.execute(TransactionCodec.decode(TransactionCodec.encode(sponsored)))
+                .fee()
+                .orElseThrow();
+
+        assertThat(paid).isEqualTo(new Fee.Paid(bob, Amount.of(FUNDS - balance(bob))));
+        assertThatThrownBy(() -> bench.execute(sponsored)).hasMessageContaining("SequenceUsed");
+        assertThatThrownBy(() -> bench.execute(other)).hasMessageContaining("has not signed");
+        assertThatThrownBy(() -> bench.execute(
+                        new SignedTransaction(other.body(), other.witnesses(), sponsored.sponsorWitnesses())))
+                .hasMessageContaining("a signature is wrong");
+        assertThatThrownBy(() -> bench.execute(TransactionCodec.sponsor(other, List.of(bench.signer(poor)))))
+                .hasMessageContaining("WrongSigners");
+    }
+
+    @Test
+    void aSponsorsSignatureAuthorizesNoCall() {
+        SignedTransaction fromBob =
+                signed(transfer(bob, poor, 1).fee(new Fee(Amount.of(50_000), 0, Optional.of(alice))));
+        List<TransactionSignature> bobAsSponsor =
+                TransactionCodec.sponsor(fromBob, List.of(bench.signer(bob))).sponsorWitnesses();
+        SignedTransaction forged = TransactionCodec.sponsor(
+                new SignedTransaction(fromBob.body(), bobAsSponsor), List.of(bench.signer(alice)));
+
+        assertThatThrownBy(() -> bench.execute(forged)).hasMessageContaining("a signature is wrong");
+    }
+
+    @Test
+    void thePriceRisesUnderLoadAndFallsWithoutABlock() throws ContractRevert {
+        for (int i = 0; i < 40; i++) {
+            bench.call(alice, new Transfer(asset, bob, Amount.of(1)));
+        }
+
+        assertThat(bench.query(new FeesContract.BasePrice(bench.now()))).isGreaterThanOrEqualTo(6);
+        assertThat(bench.query(new FeesContract.BasePrice(bench.now().plusSeconds(100))))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void governorsAndTheStopButtonNeedNoFundsAtAnyPrice() throws ContractRevert {
+        assertThatThrownBy(() -> bench.call(alice, new FeesContract.SetFeeTerms(UNAFFORDABLE)))
+                .isInstanceOf(ContractRevert.class);
+        bench.grant(poor, AccessContract.STOPPER, "assen");
+        bench.decide(new FeesContract.SetFeeTerms(UNAFFORDABLE));
+        assertThatThrownBy(() -> bench.call(alice, new Transfer(asset, bob, Amount.of(1))))
+                .hasMessageContaining("its payer has");
+
+        bench.call(
+                poor,
+                new AccessContract.Stop(
+                        new AccessContract.Veto("token", "assen"),
+                        new AccessContract.Halt("", "fraud", bench.now().plusSeconds(600))));
+        assertThat(bench.receipt().fee()).isEmpty();
+        bench.decide(new FeesContract.SetFeeTerms(TERMS));
+
+        assertThat(bench.query(new FeesContract.CurrentTariff()).terms()).isEqualTo(TERMS);
+    }
+
+    @Test
+    void freeCallsEndWithTheAllowanceUntilItRefills() throws ContractRevert {
+        FeesContract fees = new FeesContract();
+        ContractBench nearlySpent = new ContractBench(genesis, fees);
+        Map<Bytes, Bytes> state = new TreeMap<>(nearlySpent.state());
+        state.put(
+                fees.allowances().stateKey(chair.hash()),
+                fees.allowances().encode(new AllowanceUse(AllowanceUse.UNITS_PER_DAY - 1, nearlySpent.now())));
+        nearlySpent.replaceState(state);
+        nearlySpent.account("chair");
+
+        nearlySpent.decide(new FeesContract.SetFeeTerms(TERMS));
+        assertThatThrownBy(() -> nearlySpent.decide(new FeesContract.SetFeeTerms(TERMS)))
+                .hasMessageContaining("its payer has 0");
+        nearlySpent.advance(Duration.ofMinutes(1));
+        nearlySpent.decide(new FeesContract.SetFeeTerms(TERMS));
+    }
+
+    @Test
+    void theSupplyIsConservedToTheUnit() throws ContractRevert {
+        long seed = 33;
+        Random chance = new Random(seed);
+        List<AccountId> senders = List.of(alice, bob, poor);
+        List<AccountId> holders = List.of(alice, bob, poor, FeesContract.ACCOUNT);
+        Set<Class<?>> outcomes = new HashSet<>();
+        long[] sequences = new long[senders.size()];
+        for (int step = 0; step < 400; step++) {
+            int from = chance.nextInt(senders.size());
+            AccountId payer = senders.get(chance.nextInt(senders.size()));
+            long all = balance(senders.get(from));
+            long amount =
+                    Math.max(1, chance.nextInt(4) == 0 ? all - chance.nextInt(40_000) : chance.nextLong(all / 50 + 1));
+            Fee fee = new Fee(
+                    Amount.of(chance.nextLong(400_000)),
+                    chance.nextInt(5),
+                    Optional.of(payer).filter(other -> !other.equals(senders.get(from))));
+            AccountId to = holders.get(chance.nextInt(amount < FUNDS / 100 ? holders.size() : senders.size()));
+            SignedTransaction own = signed(transfer(senders.get(from), to, amount)
+                    .place(0, sequences[from])
+                    .resourceLimit(100 + chance.nextInt(400))
+                    .fee(fee));
+            try {
+                Receipt receipt = bench.execute(
+                        fee.sponsor().isEmpty() ? own : TransactionCodec.sponsor(own, List.of(bench.signer(payer))));
+                sequences[from]++;
+                outcomes.add(receipt.outcome().getClass());
+                assertThat(receipt.fee().orElseThrow().amount()).isLessThanOrEqualTo(fee.max());
+            } catch (IllegalStateException leftOut) {
+                assertThat(leftOut).hasMessageContaining("Unpaid");
+            }
+            long sum = 0;
+            for (AccountId holder : holders) {
+                sum += balance(holder);
+            }
+            assertThat(sum).as("step %d of seed %d", step, seed).isEqualTo(2 * FUNDS);
+        }
+        assertThat(outcomes).as("succeeded, reverted and failed").hasSize(3);
+    }
+}

@@ -1,0 +1,40 @@
+package org.tallystick.testkit.sim;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Transaction;
+
+/** The fees of simulated accounts. */
+public final class SimFees {
+    /** Enough for any run at the default terms. */
+    public static final Amount FIRST_BALANCE = Amount.of(1_000_000_000_000L);
+
+    private SimFees() {}
+
+    /** An economy in which the accounts with the numbers below {@code funded} have tokens. */
+    public static Economy economy(SimCrypto crypto, int funded) {
+        Map<AccountId, Amount> balances = new TreeMap<>();
+        for (int number = 0; number < funded; number++) {
+            balances.put(SimClient.accountId(crypto.account(number)), FIRST_BALANCE);
+        }
+        return Economy.of("FEE", balances);
+    }
+
+    /** Adds the highest fee that clients offer by default, if the ledger has fees and the call is not the governors'. */
+    static Transaction offering(Genesis genesis, long tip, Transaction.Builder builder) {
+        Transaction body = builder.build();
+        boolean isDuty = body.contract().equals(Genesis.GOVERNANCE_CONTRACT)
+                || body.contract().equals(Genesis.REGISTRY_CONTRACT);
+        if (genesis.economy().isEmpty() || isDuty) {
+            return body;
+        }
+        return builder.fee(new Fee(genesis.economy().get().defaultFeeLimit(), tip, Optional.empty()))
+                .build();
+    }
+}
