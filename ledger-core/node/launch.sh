@@ -14,7 +14,7 @@ true 3>&2 || exec 2>/dev/null
 subcommand='' previous=''
 for word in "$@"; do
     case $previous in
-    -d | --directory) word='' ;;
+    -d | --directory | -t | --tenant) word='' ;;
     *) case $word in -*) ;; *) subcommand=$word && break ;; esac ;;
     esac
     previous=$word

@@ -83,7 +83,7 @@ final class LoadedApplication implements NodeApplication.Values {
         }
     }
 
-    private static String variableOf(String key) {
+    static String variableOf(String key) {
         return key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 

@@ -1,20 +1,26 @@
 package org.tallystick.node;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
@@ -26,9 +32,14 @@ import org.tallystick.signers.DeviceSigner;
 final class NodeKeys {
     private static final String NODE_KEY = "node";
     private static final int PASSPHRASE_BYTES = 24;
+    private static final int MAX_KEPT_FILE_BYTES = 64 << 10;
+
+    /** A key, and the hash of the file and passphrase that gave it. */
+    private record Unlocked(Hash source, Object key) {}
 
     private final NodeSettings settings;
     private final Map<String, DeviceSigner> devicesBySetting = new ConcurrentSkipListMap<>(); // written under this
+    private final Map<String, Unlocked> unlockedByPlace = new ConcurrentHashMap<>();
     private boolean closed; // guarded by this
 
     NodeKeys(NodeSettings settings) {
@@ -44,7 +55,31 @@ final class NodeKeys {
     Signer open(String setting, String place, String name) {
         return DeviceSigner.isAddress(place)
                 ? device(setting, place)
-                : KeyFile.open(fileOf(place), name, settings.secret(Setting.PASSPHRASE_FILE));
+                : unlocked(fileOf(place), name, Signer.class, secret -> KeyFile.open(fileOf(place), name, secret));
+    }
+
+    /** The node's keys, from a file that exists. */
+    Identity identity() {
+        Path file = settings.path(Setting.KEYS);
+        return unlocked(file, NODE_KEY, Identity.class, secret -> Identity.openOrCreate(file, secret));
+    }
+
+    /** Opening a key file is slow on purpose, so it is done again only when the file or the passphrase has changed. */
+    private <T> T unlocked(Path file, String name, Class<T> type, Function<char[], T> opener) {
+        char[] passphrase = settings.secret(Setting.PASSPHRASE_FILE);
+        MessageDigest digest = Sha256.digest();
+        try {
+            digest.update(OwnerOnlyFile.read(file, MAX_KEPT_FILE_BYTES).orElseThrow(IOException::new));
+        } catch (IOException e) {
+            return opener.apply(passphrase); // which says what is wrong
+        }
+        Hash source = Hash.of(digest.digest(new String(passphrase).getBytes(StandardCharsets.UTF_8)));
+        Unlocked present = unlockedByPlace.compute(
+                name + " " + file,
+                (place, known) -> known != null && known.source().equals(source)
+                        ? known
+                        : new Unlocked(source, opener.apply(passphrase)));
+        return type.cast(present.key());
     }
 
     /** The same, but a key file is made if it is missing. */
@@ -154,5 +189,6 @@ final class NodeKeys {
         closed = true;
         devicesBySetting.values().forEach(DeviceSigner::close);
         devicesBySetting.clear();
+        unlockedByPlace.clear();
     }
 }

@@ -1,8 +1,6 @@
 package org.tallystick.node;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
@@ -31,7 +28,6 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
@@ -44,12 +40,17 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.BuiltInEngines;
+import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.spi.storage.Storage;
+import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -69,17 +70,14 @@ public final class NodeSettings implements AutoCloseable {
     public static final String DEVELOPMENT_NETWORK = "development";
 
     private static final String DEVELOPER = "developer";
-    private static final String STORE = "store";
+    private static final String STORE = TenantFiles.STORE;
     private static final String STORE_WITNESS = "store.witness";
-
-    /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
-    private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
-
-    private static final Pattern LOOPBACK_HOST = Pattern.compile("localhost|127\\..*|::1");
+    private static final long MEGABYTE = 1 << 20;
 
     private final String prefix;
     private final Map<Setting, String> given;
     private final Map<String, String> givenToApplication;
+    private final Optional<NodeSettings> host; // present for a tenant, which uses its keys
     private final NodeKeys keys = new NodeKeys(this);
     private LoadedApplication application; // guarded by this
 
@@ -95,9 +93,32 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The same with values for the {@link NodeApplication}, by their names after {@code application.}. */
     public NodeSettings(String prefix, Map<Setting, String> given, Map<String, String> givenToApplication) {
+        this(prefix, new SettingsFile(given, givenToApplication), Optional.empty());
+    }
+
+    NodeSettings(String prefix, SettingsFile values, Optional<NodeSettings> host) {
         this.prefix = prefix;
-        this.given = Map.copyOf(given);
-        this.givenToApplication = Map.copyOf(givenToApplication);
+        this.host = host;
+        this.given = values.own();
+        this.givenToApplication = values.ofApplication();
+    }
+
+    /**
+     * The settings of a tenant of this host: those in the tenant's directory, over these. Close them before these.
+     *
+     * @throws SettingException when the host has no such tenant, or the tenant's file is wrong
+     */
+    public NodeSettings ofTenant(String name) {
+        return new TenantSettings(this, name).load();
+    }
+
+    SettingsFile values() {
+        return new SettingsFile(given, givenToApplication);
+    }
+
+    /** The settings that own the organisation's keys. */
+    private NodeSettings organisation() {
+        return host.orElse(this);
     }
 
     /** The values of the node's own settings that were given. */
@@ -136,7 +157,10 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Adds projection, anchors, application and gateway to a node, as far as it has them, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
-        Optional<HttpGateway> gateway = gateway();
+        return addServices(node, projection, gateway());
+    }
+
+    LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection, Optional<HttpGateway> gateway) {
         projection.ifPresent(node::service);
         new PollSettings(this).addServicesTo(node);
         new AnchorSettings(this).addServiceTo(node);
@@ -222,12 +246,9 @@ public final class NodeSettings implements AutoCloseable {
                         .toList());
     }
 
-    private static InetSocketAddress address(String text) {
-        Matcher parts = HOST_AND_PORT.matcher(text);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("expected HOST:PORT, not \"" + text + "\"");
-        }
-        return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
+    /** A setting in megabytes, as bytes. */
+    <T> T bytes(Setting setting, LongFunction<T> user) {
+        return read(setting, text -> user.apply(Integer.parseUnsignedInt(text) * MEGABYTE));
     }
 
     /** Reads the genesis file, which must exist. */
@@ -246,13 +267,15 @@ public final class NodeSettings implements AutoCloseable {
         if (!Files.exists(path(Setting.KEYS))) {
             throw wrong(Setting.KEYS, "there is no " + path(Setting.KEYS) + "; tallystick init makes it");
         }
-        return Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
+        return organisation().keys.identity();
     }
 
     /** The entry that makes this node a validator: with the key of {@link Setting#VALIDATOR_KEY}, or else that of its file. */
     public Validator validator(String name) {
         Identity identity = identity();
-        Signer voting = keys.votingDevice()
+        Signer voting = organisation()
+                .keys
+                .votingDevice()
                 .or(identity::validatorKey)
                 .orElseThrow(() -> wrong(Setting.VALIDATOR_KEY, path(Setting.KEYS) + " has no voting key"));
         return new Validator(name, voting.publicKey(), identity.nodeId());
@@ -260,17 +283,18 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Opens the key of the organisation's account, which must exist: a key file's, or one in a device. */
     public Signer account() {
-        return read(Setting.ACCOUNT, place -> keys.open(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
+        return read(Setting.ACCOUNT, place -> organisation().keys.open(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
     }
 
     /** Opens the governor's recovery key, in a file or a device. A file that is missing is made if {@code creates}. */
     public Signer recoveryKey(boolean creates) {
         String setting = Setting.RECOVERY_KEY.key();
+        NodeKeys owner = organisation().keys;
         return read(
                 Setting.RECOVERY_KEY,
                 place -> creates
-                        ? keys.openOrCreate(setting, place, RECOVERY_KEY)
-                        : keys.open(setting, place, RECOVERY_KEY));
+                        ? owner.openOrCreate(setting, place, RECOVERY_KEY)
+                        : owner.open(setting, place, RECOVERY_KEY));
     }
 
     /**
@@ -286,8 +310,12 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
-        return RocksDbStorage.at(file(STORE))
-                .witnessedBy(file(STORE_WITNESS), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
+        RocksDbStorage storage = RocksDbStorage.at(file(STORE)).witnessedBy(file(STORE_WITNESS), declaredLosses());
+        return bytes(Setting.QUOTA_MB, quota -> quota == 0 ? storage : storage.quota(quota));
+    }
+
+    Set<String> declaredLosses() {
+        return Set.copyOf(each(Setting.DECLARE_LOSS, code -> code));
     }
 
     /** Makes the directory, a random passphrase and the key files of node, account and application, as far as they are missing. */
@@ -342,56 +370,12 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The transport, not yet opened. */
     public NettyTransport transport() {
-        NettyTransport transport = NettyTransport.listen(read(Setting.LISTEN, NodeSettings::address))
-                .bootstrap(each(Setting.PEERS, NodeSettings::address));
-        if (text(Setting.ANNOUNCE).isEmpty()) {
-            return transport;
-        }
-        return read(Setting.ANNOUNCE, text -> {
-            InetSocketAddress announced = address(text);
-            return transport.announce(announced.getHostString(), announced.getPort());
-        });
+        return new NetworkSettings(this).transport();
     }
 
     /** The gateway, if one is wanted; not yet started. */
     public Optional<HttpGateway> gateway() {
-        if (text(Setting.GATEWAY_LISTEN).isEmpty()) {
-            return Optional.empty();
-        }
-        InetSocketAddress local = read(Setting.GATEWAY_LISTEN, NodeSettings::address);
-        HttpGateway gateway = HttpGateway.listen(local.getHostString(), local.getPort());
-        each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
-        applyLimits(gateway);
-        each(Setting.GATEWAY_PROXIES, gateway::trustedProxy);
-        each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
-        each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));
-        each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));
-        if (!LOOPBACK_HOST.matcher(local.getHostString()).matches()) {
-            requireForRemoteClients(Setting.GATEWAY_KEY_STORE);
-            requireForRemoteClients(Setting.GATEWAY_ADDRESSES);
-        }
-        if (text(Setting.GATEWAY_KEY_STORE).isEmpty()) {
-            return Optional.of(gateway);
-        }
-        return Optional.of(gateway.tls(path(Setting.GATEWAY_KEY_STORE), () -> secret(Setting.GATEWAY_PASSWORD_FILE)));
-    }
-
-    /** Has {@link GatewayLimits} check one setting at a time, so that a message names the wrong one. */
-    private void applyLimits(HttpGateway gateway) {
-        GatewayLimits preset = GatewayLimits.DEFAULT;
-        GatewayLimits withConnections = read(
-                Setting.GATEWAY_CONNECTIONS,
-                text -> new GatewayLimits(Integer.parseInt(text), preset.workMillis(), preset.timeout()));
-        read(
-                Setting.GATEWAY_WORK_MILLIS,
-                text -> gateway.limits(
-                        new GatewayLimits(withConnections.connections(), Integer.parseInt(text), preset.timeout())));
-    }
-
-    private void requireForRemoteClients(Setting needed) {
-        if (text(needed).isEmpty()) {
-            throw wrong(needed, "a gateway that other machines reach needs it");
-        }
+        return new NetworkSettings(this).gateway();
     }
 
     /**
@@ -400,10 +384,9 @@ public final class NodeSettings implements AutoCloseable {
      * @param contracts the host's typed clients; the node consents to exactly their code
      */
     public LedgerBuilder builder(List<Contract<?>> contracts) {
-        LedgerBuilder node = Ledger.builder()
-                .transport(transport())
-                .storage(storage())
-                .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
+        NettyTransport transport = transport();
+        RocksDbStorage storage = storage();
+        read(Setting.KEEP_BLOCKS, NodeSettings::retention); // a wrong value founds nothing
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
             Genesis.Builder begun = foundingWithApplication(DEVELOPMENT_NETWORK, contracts);
@@ -411,10 +394,21 @@ public final class NodeSettings implements AutoCloseable {
                     path(Setting.GENESIS),
                     alone(begun, validator(DEVELOPER), account().publicKey()));
         }
+        return builder(contracts, transport, storage, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
+    }
+
+    /** The same with the parts that the tenants of a host share. */
+    LedgerBuilder builder(
+            List<Contract<?>> contracts, Transport transport, Storage storage, Function<Path, KeyVault> vaults) {
         Genesis genesis = genesis();
+        LedgerBuilder node = Ledger.builder()
+                .transport(transport)
+                .storage(storage)
+                .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
         withThoseOfSettings(contracts).forEach(node::contract);
-        keys.votingDevice().ifPresent(node::additionalValidatorKey);
+        organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
         node.service(keys.warnings());
+        host.ifPresent(shared -> node.service(shared.keys.warnings()));
         governor().ifPresent(node::governor);
         each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
         if (flag(Setting.ACCEPT_DECIDED_CODE)) {
@@ -432,9 +426,7 @@ public final class NodeSettings implements AutoCloseable {
         read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));
         return node.genesis(genesis)
                 .identity(identity())
-                .attachments(
-                        FileAttachmentStore.at(file("attachments")),
-                        FileKeyVault.at(file("vault"), secret(Setting.PASSPHRASE_FILE)))
+                .attachments(FileAttachmentStore.at(file("attachments")), vaults.apply(file(TenantFiles.VAULT)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
     }
 
@@ -445,7 +437,8 @@ public final class NodeSettings implements AutoCloseable {
                 return Optional.of(read(setting, AccountId::fromHex));
             }
         }
-        return DeviceSigner.isAddress(text(Setting.ACCOUNT)) || Files.exists(path(Setting.ACCOUNT))
+        return DeviceSigner.isAddress(text(Setting.ACCOUNT))
+                        || Files.exists(organisation().path(Setting.ACCOUNT))
                 ? Optional.of(AccountCodec.idOf(account().publicKey()))
                 : Optional.empty();
     }

@@ -24,6 +24,7 @@ public enum Setting {
     ACCEPTED_CODE("", "Hashes of other code that the node may run"),
     ACCEPT_DECIDED_CODE("false", "Whether the node runs all code that the governors decide on"),
     KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
+    QUOTA_MB("0", "The megabytes that a ledger's store may take on the disk, from 4; 0 for no limit"),
     HOLD_FOR("", "Other organisations whose attachments this node consents to hold, or * for all"),
     TRUSTEE("false", "Whether the node is a trustee of the polls that its organisation approves"),
     AUDIT_HOURS("24", "The hours between two audits of the attachments and their other copies"),
@@ -46,6 +47,16 @@ public enum Setting {
     GATEWAY_WORK_MILLIS("100", "The milliseconds of work a second that the gateway does for one client"),
     GATEWAY_PROXIES("", "IP addresses or ranges of reverse proxies whose X-Forwarded-For names the client"),
     GATEWAY_ORIGINS("", "https://HOST of other sites whose pages may call the gateway"),
+    GATEWAY_SUBDOMAINS("", "https://DOMAIN under which each tenant has the host name NAME.DOMAIN; none if empty"),
+    GATEWAY_TOKEN_FILE("", "The file with the bearer token for the metrics of all tenants; none if empty"),
+    TENANTS("false", "Whether the node is a host of many ledgers, each in a directory under tenants"),
+    HOST_THREADS("0", "The most threads of all tenants together, from 64; 0 for 2048"),
+    HOST_MEMORY_MB("0", "The megabytes of heap for their pending calls and caches; 0 for a quarter of it"),
+    HOST_CACHE_MB("128", "The megabytes outside the heap for the caches and buffers of their stores"),
+    HOST_LISTEN("", "HOST:PORT on which the organisation's other hosts hand tenants over; none if empty"),
+    HOST_POD("", "This host's name in a set of pods, which ends with its number; in no set if empty"),
+    HOST_POD_ADDRESS("", "HOST:PORT at which each pod takes tenants, with {} for its number"),
+    HOST_PODS_FILE("pods", "The file with the number of pods that get tenants; read every second"),
     ANCHOR_AUTHORITIES("", "Addresses of RFC 3161 authorities that witness this node's anchors"),
     ANCHOR_ROOTS("authorities.pem", "The file with the root certificates of those authorities"),
     ANCHOR_ETHEREUM("", "JSON-RPC addresses of nodes of an Ethereum chain that witnesses the anchors"),
@@ -68,7 +79,7 @@ public enum Setting {
     /** The name in a file, such as {@code gateway.key-store}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT)
-                .replaceFirst("^(gateway|database|anchor)_", "$1.")
+                .replaceFirst("^(gateway|database|anchor|host)_", "$1.")
                 .replace('_', '-');
     }
 
@@ -85,5 +96,17 @@ public enum Setting {
     /** Whether only the program has it; a host has a bean for its database, and signs no recovery. */
     public boolean isOfProgram() {
         return name().startsWith("DATABASE") || this == RECOVERY_KEY;
+    }
+
+    /** Whether it is the same for all tenants of a {@link NodeHost}, so that no tenant can set it. */
+    public boolean isOfHost() {
+        return switch (this) {
+            case DIRECTORY, DEVELOPMENT, GENESIS, TENANTS -> true;
+            case KEYS, VALIDATOR_KEY, RECOVERY_KEY, ACCOUNT, PASSPHRASE_FILE -> true;
+            case LISTEN, ANNOUNCE, DATABASE_URL, DATABASE_PASSWORD_FILE -> true;
+            case GATEWAY_LISTEN, GATEWAY_KEY_STORE, GATEWAY_PASSWORD_FILE, GATEWAY_PROXIES -> true;
+            case GATEWAY_CONNECTIONS, GATEWAY_WORK_MILLIS, GATEWAY_SUBDOMAINS, GATEWAY_TOKEN_FILE -> true;
+            default -> name().startsWith("HOST_");
+        };
     }
 }

@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
@@ -31,17 +34,29 @@ public final class FileKeyVault implements KeyVault {
     private static final int RECORD_NUMBER = 0;
 
     private final Path file;
-    private final char[] passphrase;
+    private final Derivation keys;
     private AesGcm cipher; // null until it is known; kept, since deriving it is slow and the node asks each second
 
-    private FileKeyVault(Path file, char[] passphrase) {
+    private FileKeyVault(Path file, Derivation keys) {
         this.file = file.toAbsolutePath();
-        this.passphrase = passphrase.clone();
+        this.keys = keys;
     }
 
     /** A vault in a file, which is made when the node becomes a holder. Copies the passphrase. */
     public static FileKeyVault at(Path file, char[] passphrase) {
-        return new FileKeyVault(file, passphrase);
+        return new FileKeyVault(file, new Derivation(passphrase, AesGcm.random(SALT_SIZE)));
+    }
+
+    /**
+     * Gives the vaults of many ledgers, by their files. Those that it makes share a salt, so the slow derivation from the passphrase
+     * is done once for all of them. Each has a root key of its own, and {@link #at} opens it too. Safe for use by several threads.
+     *
+     * @param owner gives the salt; the same at each start, and no other organisation's, such as the node's id
+     */
+    public static Function<Path, KeyVault> sharing(char[] passphrase, Bytes owner) {
+        Derivation keys =
+                new Derivation(passphrase, Arrays.copyOf(Sha256.hash(owner).toArray(), SALT_SIZE));
+        return file -> new FileKeyVault(file, keys);
     }
 
     @Override
@@ -50,7 +65,7 @@ public final class FileKeyVault implements KeyVault {
             return Optional.empty();
         }
         byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a short file then fails as a damaged one
-        AesGcm candidate = cipher == null ? derive(Arrays.copyOf(content, SALT_SIZE)) : cipher;
+        AesGcm candidate = cipher == null ? keys.cipher(Arrays.copyOf(content, SALT_SIZE)) : cipher;
         byte[] root = candidate
                 .open(RECORD_NUMBER, Arrays.copyOfRange(content, SALT_SIZE, FILE_SIZE))
                 .orElseThrow(() -> new IOException("wrong passphrase for " + file + ", or it is damaged"));
@@ -75,8 +90,8 @@ public final class FileKeyVault implements KeyVault {
     }
 
     private void create(byte[] root) throws IOException {
-        byte[] salt = AesGcm.random(SALT_SIZE);
-        cipher = derive(salt);
+        byte[] salt = keys.ownSalt;
+        cipher = keys.cipher(salt);
         byte[] sealed = cipher.seal(RECORD_NUMBER, root);
         byte[] content = ByteBuffer.allocate(SALT_SIZE + sealed.length)
                 .put(salt)
@@ -86,13 +101,36 @@ public final class FileKeyVault implements KeyVault {
         OwnerOnlyFile.create(file, content, JdkProvider.random());
     }
 
-    private AesGcm derive(byte[] salt) {
-        try {
-            return new AesGcm(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256", JdkProvider.JCE.get())
-                    .generateSecret(new PBEKeySpec(passphrase, salt, ITERATIONS, AesGcm.KEY_SIZE * Byte.SIZE))
-                    .getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has PBKDF2", e);
+    /** Derives keys from a passphrase, and keeps the one for the salt of new files. */
+    private static final class Derivation {
+        private final char[] passphrase;
+        private final byte[] ownSalt;
+        private byte[] ownKey; // guarded by this; null until it is needed
+
+        Derivation(char[] passphrase, byte[] ownSalt) {
+            this.passphrase = passphrase.clone();
+            this.ownSalt = ownSalt;
+        }
+
+        AesGcm cipher(byte[] salt) {
+            return new AesGcm(Arrays.equals(salt, ownSalt) ? ownKey() : derive(salt));
+        }
+
+        private synchronized byte[] ownKey() {
+            if (ownKey == null) {
+                ownKey = derive(ownSalt);
+            }
+            return ownKey;
+        }
+
+        private byte[] derive(byte[] salt) {
+            try {
+                return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256", JdkProvider.JCE.get())
+                        .generateSecret(new PBEKeySpec(passphrase, salt, ITERATIONS, AesGcm.KEY_SIZE * Byte.SIZE))
+                        .getEncoded();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every JDK has PBKDF2", e);
+            }
         }
     }
 }

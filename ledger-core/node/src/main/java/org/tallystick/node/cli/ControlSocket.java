@@ -84,7 +84,7 @@ final class ControlSocket {
     }
 
     /** Answers commands until the socket is closed. */
-    static void serve(ServerSocketChannel server, RunningNode node) throws InterruptedException {
+    static void serve(ServerSocketChannel server, Running node) throws InterruptedException {
         Semaphore freeSlots = new Semaphore(MAX_COMMANDS);
         while (server.isOpen()) {
             try {
@@ -102,7 +102,7 @@ final class ControlSocket {
         }
     }
 
-    private static void answerInBackground(SocketChannel client, RunningNode node, Semaphore freeSlots) {
+    private static void answerInBackground(SocketChannel client, Running node, Semaphore freeSlots) {
         Runnable task = () -> {
             try {
                 answer(client, node);
@@ -115,7 +115,7 @@ final class ControlSocket {
         thread.start();
     }
 
-    private static void answer(SocketChannel client, RunningNode node) {
+    private static void answer(SocketChannel client, Running node) {
         try (client) {
             client.write(ByteBuffer.allocate(1)); // the greeting
             DataInputStream input = new DataInputStream(Channels.newInputStream(client));

@@ -38,6 +38,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.signers.DeviceSigner;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -70,7 +71,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settingsAsOwner();
+            NodeSettings settings = program.wholeNodeAsOwner();
             requireAddresses(Setting.LISTEN, listen);
             Path file = settings.file(MemberCard.FILE);
             if (Files.exists(file)) {
@@ -162,7 +163,7 @@ final class FoundingCommands {
     }
 
     /** The default parameters with a zone: a name that this JDK knows, or else a rule. */
-    private static org.tallystick.model.Parameters withTimeZone(String zone) {
+    static org.tallystick.model.Parameters withTimeZone(String zone) {
         var parameters = org.tallystick.model.Parameters.DEFAULT.toBuilder();
         try {
             boolean isName = ZoneId.getAvailableZoneIds().contains(zone);
@@ -174,7 +175,7 @@ final class FoundingCommands {
     }
 
     /** What a founder should check in a genesis; each line ends with a line break. */
-    private static String summary(Genesis genesis) {
+    static String summary(Genesis genesis) {
         String validators =
                 commaSeparated(genesis.validators().validators().stream().map(Validator::name));
         String contracts = commaSeparated(
@@ -212,7 +213,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settingsAsOwner();
+            NodeSettings settings = program.wholeNodeAsOwner();
             requireAddresses(Setting.PEERS, peers);
             Genesis genesis = GenesisFile.load(file);
             if (!GenesisCodec.chainId(genesis).toHex().equalsIgnoreCase(id)) {

@@ -29,6 +29,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.schema.ContractSchema;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -3,8 +3,6 @@ package org.tallystick.node.cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,16 +16,13 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
-import org.tallystick.contract.governance.Change;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceStatus;
-import org.tallystick.contract.governance.Readiness;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.model.PublicKey;
+import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.projection.SqlProjection;
 import picocli.CommandLine.Command;
 
@@ -36,18 +31,16 @@ import picocli.CommandLine.Command;
 final class RunCommand implements Local {
     private static final long FIRST_CHECK_SECONDS = 1;
     private static final long CHECK_INTERVAL_SECONDS = 2;
-    private static final Duration READINESS_VALIDITY = Duration.ofMinutes(10);
-    private static final Duration READINESS_RETRY = Duration.ofSeconds(20);
-    private static final Duration READINESS_RENEWAL = Duration.ofMinutes(5);
-
-    private Instant nextAnnouncement = Instant.MIN;
 
     @Override
     public Reply run(Tallystick program) throws Exception {
         Logger log = LoggerFactory.getLogger(RunCommand.class);
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
-        NodeSettings settings = program.settingsAsOwner();
+        NodeSettings settings = program.wholeNodeAsOwner();
+        if (settings.flag(Setting.TENANTS)) {
+            return runHost(program, settings, end, log);
+        }
         StartProgress progress = new StartProgress(line -> log.info("{}", line));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         long interval = StartProgress.INTERVAL.toMillis();
@@ -58,12 +51,34 @@ final class RunCommand implements Local {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
             timer.scheduleWithFixedDelay(
-                    () -> announceReadiness(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+                    new ReadinessAnnouncer(ledger, settings)::check,
+                    FIRST_CHECK_SECONDS,
+                    CHECK_INTERVAL_SECONDS,
+                    TimeUnit.SECONDS);
             program.say(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();
         } finally {
             timer.shutdownNow();
+        }
+    }
+
+    private static Reply runHost(Tallystick program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
+            throws IOException, InterruptedException {
+        log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
+        NodeHost.Builder builder = NodeHost.builder(settings);
+        if (!settings.text(Setting.DATABASE_URL).isEmpty()) {
+            builder.database(PostgresSource.of(settings));
+        }
+        try (NodeHost host = builder.open();
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            end.whenComplete((reply, failure) -> close(control, log));
+            program.say(Reply.ok("The host listens on " + host.listenAddress() + ". Tenants: "
+                            + host.tenants().size() + ".")
+                    .with("listen", host.listenAddress())
+                    .with("page", host.uri().orElse(null)));
+            ControlSocket.serve(control, new RunningHost(host, settings));
+            return end.join();
         }
     }
 
@@ -114,46 +129,5 @@ final class RunCommand implements Local {
             return SqlProjection.embedded(settings.path(Setting.DIRECTORY));
         }
         return SqlProjection.into(PostgresSource.of(settings));
-    }
-
-    /** A validator that the governors have approved takes its seat by stating that it has caught up. */
-    private void announceReadiness(RunningNode node, Logger log) {
-        Ledger ledger = node.ledger();
-        try {
-            if (ledger.genesis().governance().isEmpty()
-                    || !ledger.health().isRunning()
-                    || ledger.now().isBefore(nextAnnouncement)) {
-                return;
-            }
-            Optional<Readiness> ready = ledger.governance().readiness(READINESS_VALIDITY);
-            if (ready.isPresent() && isAwaited(node, ready.get().key())) {
-                nextAnnouncement = ledger.now().plus(READINESS_RETRY); // stays if the call fails
-                node.settings()
-                        .client(ledger)
-                        .call(new GovernanceContract.Ready(ready.get()))
-                        .join()
-                        .resultOrThrow();
-                nextAnnouncement = ledger.now().plus(READINESS_RENEWAL);
-            }
-        } catch (RuntimeException | OutOfMemoryError e) { // else the timer would not try again
-            log.warn("this node cannot state that it is ready to validate: {}", e.getMessage());
-        }
-    }
-
-    /** Whether an approved proposal makes a key that of a validator. */
-    private static boolean isAwaited(RunningNode node, PublicKey key) {
-        GovernanceStatus status = node.governance();
-        return status.open().stream()
-                .filter(open -> open.isApproved(status.governance()) && node.isAlive(open))
-                .flatMap(open -> open.proposal().changes().stream())
-                .anyMatch(change -> givesSeatTo(change, key));
-    }
-
-    private static boolean givesSeatTo(Change change, PublicKey key) {
-        if (change instanceof Change.AddValidator add) {
-            return add.validator().key().equals(key);
-        }
-        return change instanceof Change.ReplaceValidator replace
-                && replace.by().key().equals(key);
     }
 }

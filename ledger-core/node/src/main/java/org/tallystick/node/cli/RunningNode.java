@@ -1,6 +1,7 @@
 package org.tallystick.node.cli;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +25,7 @@ import org.tallystick.schema.SchemaDecoder;
 import picocli.CommandLine.Option;
 
 /** The node as commands in its process see it. A look-up by name throws a failure that lists the possible names. */
-record RunningNode(Ledger ledger, NodeSettings settings) {
+record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
     /** The options that say who signs. */
     static final class Signing {
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
@@ -52,6 +53,23 @@ record RunningNode(Ledger ledger, NodeSettings settings) {
                     : KeyFile.open(
                             key, NodeSettings.ACCOUNT_KEY, node.settings().secret(Setting.PASSPHRASE_FILE));
         }
+    }
+
+    @Override
+    public RunningNode node(Optional<String> tenant, Duration patience) {
+        if (tenant.isPresent()) {
+            throw noHost();
+        }
+        return this;
+    }
+
+    @Override
+    public RunningHost asHost() {
+        throw noHost();
+    }
+
+    private static Exit.CommandFailure noHost() {
+        return Exit.USAGE.because("this node runs one ledger and has no tenants; a host has the setting tenants=true");
     }
 
     SchemaDecoder decoder(String contract) {

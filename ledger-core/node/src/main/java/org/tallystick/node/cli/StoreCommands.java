@@ -77,7 +77,11 @@ final class StoreCommands {
         private Path file;
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(Tallystick program) throws IOException, InterruptedException {
+            if (program.tenant().isPresent()) { // its host runs, and exchanges the store
+                return Reply.ok(program.askNode(
+                        List.of("tenant", "restore", program.tenant().get(), file.toString())));
+            }
             NodeSettings settings = program.settingsAsOwner();
             Genesis genesis = settings.genesis();
             Path store = settings.storage().directory();

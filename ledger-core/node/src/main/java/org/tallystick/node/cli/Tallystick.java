@@ -8,25 +8,17 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
@@ -36,7 +28,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.SettingsFile;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,6 +47,8 @@ import picocli.CommandLine.ScopeType;
             FoundingCommands.Join.class,
             RunCommand.class,
             StatusCommand.class,
+            TemplateCommand.class,
+            TenantCommands.class,
             ContractCommands.MakeCall.class,
             ContractCommands.AskQuery.class,
             ReadCommand.class,
@@ -88,9 +82,7 @@ import picocli.CommandLine.ScopeType;
             Tallystick.Completion.class
         })
 public final class Tallystick {
-    static final String FILE = "tallystick.properties";
-    private static final String APPLICATION_KEYS = "application.";
-    private static final String APPLICATION_VARIABLES = "TALLYSTICK_APPLICATION_";
+    static final String FILE = SettingsFile.NAME;
     private static final String ASK_SETTINGS = "--ledger-settings";
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
@@ -100,6 +92,13 @@ public final class Tallystick {
             paramLabel = "DIR",
             description = "The node's directory. Default: ledger.")
     private Path directory;
+
+    @Option(
+            names = {"-t", "--tenant"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            description = "On a host of many ledgers: the one to act on.")
+    private String tenant;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
     private boolean json;
@@ -120,7 +119,7 @@ public final class Tallystick {
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
-    private final Optional<RunningNode> node; // present if the command came through the control socket
+    private final Optional<? extends Running> running; // present if the command came through the control socket
 
     /** Takes over the output and the signals of the process. Only {@link #main} sets it: a host keeps its own. */
     private Consumer<Runnable> becomeNodeProcess = stop -> {};
@@ -155,6 +154,11 @@ public final class Tallystick {
         }
     }
 
+    /** A command that runs in the process of a host, and concerns no single open ledger. */
+    interface OnHost {
+        Reply run(RunningHost host) throws Exception;
+    }
+
     /** What a command says to people and to programs. */
     record Reply(Exit exit, String text, Map<String, Object> json) {
         static Reply of(Exit exit, String text) {
@@ -176,12 +180,17 @@ public final class Tallystick {
         }
     }
 
-    Tallystick(CallerFiles files, Map<String, String> environment, Writer out, Writer err, Optional<RunningNode> node) {
+    Tallystick(
+            CallerFiles files,
+            Map<String, String> environment,
+            Writer out,
+            Writer err,
+            Optional<? extends Running> running) {
         this.files = files;
         this.environment = environment;
         this.out = new PrintWriter(out, true);
         this.err = new PrintWriter(err, true);
-        this.node = node;
+        this.running = running;
     }
 
     /** Runs a command, and ends the process with its exit code. */
@@ -272,8 +281,8 @@ public final class Tallystick {
 
     private int parseAndRun(CommandLine parser, String[] words) throws Exception {
         CommandLine.ParseResult parsed = parser.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
-        Object command =
-                parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
+        List<CommandLine> path = parsed.asCommandLineList();
+        Object command = path.get(path.size() - 1).getCommand();
         boolean givesVerdict = command instanceof CheckProofCommand || command instanceof VerifyPollCommand;
         if (givesVerdict && asksForHelp(parsed)) {
             CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(words));
@@ -281,12 +290,13 @@ public final class Tallystick {
         if (CommandLine.printHelpIfRequested(parsed)) {
             return Exit.OK.ordinal();
         }
-        boolean isInNode = node.isPresent();
+        boolean isInNode = running.isPresent();
         if (command instanceof Remote remote) {
-            if (isInNode && asksSettings) {
-                return say(LedgerSettings.reply(node.get(), remote.sourcesOfSettings(node.get())));
-            }
-            return isInNode ? say(remote.run(node.get())) : send(remote, words);
+            return isInNode ? say(runHere(remote, running.get())) : send(remote, words);
+        } else if (command instanceof OnHost onHost) {
+            return isInNode
+                    ? say(onHost.run(running.get().asHost()))
+                    : ControlSocket.send(hostSettings(), Duration.ZERO, files, List.of(words), out, err);
         } else if (command instanceof Local local && !isInNode) {
             return say(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {
@@ -297,10 +307,23 @@ public final class Tallystick {
         return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
     }
 
+    private Reply runHere(Remote command, Running process) throws Exception {
+        if (tenant == null && command instanceof StatusCommand && process instanceof RunningHost host) {
+            return host.status(command.patience());
+        }
+        RunningNode node = process.node(tenant(), command.patience());
+        return asksSettings ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
+    }
+
+    /** The value of {@code --tenant}. */
+    Optional<String> tenant() {
+        return Optional.ofNullable(tenant);
+    }
+
     private int send(Remote command, String[] words) throws IOException, InterruptedException {
         CallerFiles withCode = files.with(command.packageJars(this));
         List<String> forNode = command.wordsForNode(List.of(words), files);
-        return ControlSocket.send(settings(), command.patience(), withCode, forNode, out, err);
+        return ControlSocket.send(hostSettings(), command.patience(), withCode, forNode, out, err);
     }
 
     /** Asks the node for the settings of a command's {@linkplain Remote#sourcesOfSettings sources}. */
@@ -318,7 +341,9 @@ public final class Tallystick {
     String askNode(List<String> words) throws IOException, InterruptedException {
         StringWriter answer = new StringWriter();
         StringWriter problem = new StringWriter();
-        int code = ControlSocket.send(settings(), Duration.ZERO, files, words, answer, problem);
+        List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), words.stream())
+                .toList();
+        int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, answer, problem);
         if (code != Exit.OK.ordinal()) {
             throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
         }
@@ -378,81 +403,36 @@ public final class Tallystick {
         return failure.exit.ordinal();
     }
 
-    /** Reads the settings from the file in the node's directory; a variable of the environment overrides the file. */
+    /** The settings of the node, or of the tenant that the command line names. */
     NodeSettings settings() throws IOException {
-        Path home = directory != null
-                ? directory
-                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
-        Properties file = readProperties(home.resolve(FILE));
-        Map<Setting, String> given = new EnumMap<>(Setting.class);
-        for (Setting setting : Setting.values()) {
-            String inFile = (String) file.remove(setting.key()); // what remains is unknown
-            String value = environment.getOrDefault("TALLYSTICK_" + setting, inFile);
-            if (value != null) {
-                given.put(setting, value);
-            }
-        }
-        Map<String, String> ofApplication = new HashMap<>();
-        for (String name : file.stringPropertyNames()) {
-            if (name.startsWith(APPLICATION_KEYS)) {
-                ofApplication.put(name.substring(APPLICATION_KEYS.length()), (String) file.remove(name));
-            }
-        }
-        environment.forEach((name, value) -> {
-            if (name.startsWith(APPLICATION_VARIABLES)) {
-                ofApplication.put(name.substring(APPLICATION_VARIABLES.length()), value);
-            }
-        });
-        if (!file.isEmpty()) {
-            throw SettingException.unknown(
-                    Collections.min(file.stringPropertyNames()),
-                    Stream.of(Setting.values()).map(Setting::key).toList());
-        }
-        given.put(Setting.DIRECTORY, home.toString());
-        NodeSettings settings = new NodeSettings("the setting ", given, ofApplication);
+        NodeSettings settings = tenant == null ? hostSettings() : hostSettings().ofTenant(tenant);
         opened.add(settings);
         return settings;
     }
 
-    private static Properties readProperties(Path file) throws IOException {
-        Properties properties = new Properties();
-        try {
-            String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
-            properties.load(new StringReader(withoutByteOrderMark));
-        } catch (NoSuchFileException e) {
-            // Without a file, the environment and the presets are enough. A link shows that there should be one.
-            if (Files.isSymbolicLink(file)) {
-                throw Exit.USAGE.because(file + " is a link to a file that does not exist");
-            }
-        } catch (CharacterCodingException e) {
-            throw Exit.USAGE.because(file + " is not valid UTF-8; convert it, as with iconv");
-        }
-        return properties;
+    /** Reads the settings from the file in the node's directory; a variable of the environment overrides the file. */
+    private NodeSettings hostSettings() throws IOException {
+        Path home = directory != null
+                ? directory
+                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
+        SettingsFile values =
+                SettingsFile.of(SettingsFile.read(home), environment).with(Setting.DIRECTORY, home.toString());
+        NodeSettings settings = new NodeSettings("the setting ", values.own(), values.ofApplication());
+        opened.add(settings);
+        return settings;
     }
 
     /** The settings for a command that writes into the node's directory. Files that root made there would lock the node out. */
     NodeSettings settingsAsOwner() throws IOException {
-        NodeSettings settings = settings();
-        if (System.getProperty("user.name").equals("root")) {
-            for (Path path : pathsOfOwner(settings)) {
-                String owner = Files.getOwner(path).getName();
-                if (!owner.equals("root")) {
-                    throw Exit.USAGE.because(path + " belongs to " + owner + ", who could not use files that root"
-                            + " makes; run this command as that user");
-                }
-            }
-        }
-        return settings;
+        return DirectoryOwner.require(settings());
     }
 
-    /** What shows the node's user: its keys and its store, or else the directory that was prepared for it. */
-    private static List<Path> pathsOfOwner(NodeSettings settings) {
-        List<Path> used = Stream.of(
-                        settings.path(Setting.KEYS), settings.storage().directory())
-                .filter(Files::exists)
-                .toList();
-        Path home = settings.path(Setting.DIRECTORY);
-        return used.isEmpty() && Files.exists(home) ? List.of(home) : used;
+    /** The same for a command that works on a whole node or host. */
+    NodeSettings wholeNodeAsOwner() throws IOException {
+        if (tenant != null) {
+            throw Exit.USAGE.because("this command takes no --tenant; see tallystick tenant --help");
+        }
+        return settingsAsOwner();
     }
 
     @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")

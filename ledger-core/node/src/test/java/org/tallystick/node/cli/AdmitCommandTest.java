@@ -34,6 +34,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.MemberCard;
 
 /** A newcomer writes its own card, so the card can name any keys. */
 @Timeout(300)

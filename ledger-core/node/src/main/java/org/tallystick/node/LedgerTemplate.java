@@ -1,0 +1,190 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.node.internal.tenant.TenantNames;
+
+/**
+ * What organisations that know each other agree on once, so that each can derive the genesis of a further ledger by itself. The
+ * genesis depends on the model, the ledger's name, and the founders' names and keys; not on their order, their addresses, the
+ * roles or the other members. Immutable.
+ *
+ * @param model gives date, engine, kind of network, parameters, contracts and the delay of decisions; its name, validators and
+ *     governors are replaced. It has governors, and no token for fees
+ * @param members from whom founders are chosen; 1 to 10,000, with different names
+ * @param roles that the founders' hosts grant by a first decision
+ */
+public record LedgerTemplate(Genesis model, List<Member> members, List<Role> roles) {
+    static final int MAX_MEMBERS = 10_000;
+
+    /**
+     * An organisation, with the public keys of its card.
+     *
+     * @param peers HOST:PORT at which the others reach its host
+     */
+    public record Member(Validator validator, Governor governor, List<String> peers) {
+        /** Checks that both seats have one name, and the form of the addresses. */
+        public Member {
+            peers = List.copyOf(peers);
+            peers.forEach(NetworkSettings::address);
+            if (!validator.name().equals(governor.name())) {
+                throw new IllegalArgumentException("the governor of " + validator.name() + " has another name");
+            }
+        }
+
+        /** The organisation's name. */
+        public String name() {
+            return validator.name();
+        }
+    }
+
+    /**
+     * A role for the accounts of founders, without an end.
+     *
+     * @param member gets it if it is a founder; empty for each founder
+     * @param scope empty for the name of the founder that gets it
+     * @param upTo the largest amount that it covers at once
+     */
+    public record Role(String role, Optional<String> member, Optional<String> scope, Amount upTo) {
+        /** Checks the names as the contract {@code access} does. */
+        public Role {
+            Objects.requireNonNull(member, "member");
+            Objects.requireNonNull(upTo, "upTo");
+            new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope.orElse(""));
+        }
+
+        /** A role that each founder gets in the scope of its own name, and that covers no amount. */
+        public static Role ofEachFounder(String role) {
+            return new Role(role, Optional.empty(), Optional.empty(), Amount.ZERO);
+        }
+
+        private AccessContract.Grant grantTo(Member founder) {
+            return new AccessContract.Grant(
+                    new AccessContract.Holder(role, founder.governor().account(), scope.orElse(founder.name())),
+                    new AccessContract.Terms(Optional.empty(), upTo));
+        }
+    }
+
+    /** Checks the parts, and sorts the members by name. */
+    public LedgerTemplate {
+        members = members.stream().sorted(Comparator.comparing(Member::name)).toList();
+        roles = List.copyOf(roles);
+        Set<String> names = members.stream().map(Member::name).collect(Collectors.toSet());
+        if (members.isEmpty() || members.size() > MAX_MEMBERS || names.size() < members.size()) {
+            throw new IllegalArgumentException("a template has 1 to 10000 members, each with a name of its own");
+        } else if (model.governance().isEmpty() || model.economy().isPresent()) {
+            throw new IllegalArgumentException("the model of a template has governors, and no token for fees");
+        } else if (!roles.isEmpty() && !model.lists(AccessContract.ID)) {
+            throw new IllegalArgumentException("roles need the contract access in the model");
+        } else if (!roles.stream().flatMap(role -> role.member().stream()).allMatch(names::contains)) {
+            throw new IllegalArgumentException("a role is for an organisation that is no member of the template");
+        }
+    }
+
+    /**
+     * Reads a template. Blocks on the disk.
+     *
+     * @throws LedgerException when the file cannot be read, or is no template
+     */
+    public static LedgerTemplate load(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return TemplateJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
+        } catch (IOException e) {
+            throw new LedgerException("the template " + file + " cannot be read: " + e, e);
+        } catch (MalformedException e) {
+            throw new LedgerException("the template " + file + " is not valid: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Writes or replaces a file in one step. It has no secrets.
+     *
+     * @throws LedgerException when it cannot be written
+     */
+    public void save(Path file) {
+        try {
+            FileTrees.write(file, TemplateJson.print(this));
+        } catch (IOException e) {
+            throw new LedgerException("the template " + file + " cannot be written: " + e, e);
+        }
+    }
+
+    /**
+     * The genesis of a ledger. Each founder is a validator and a governor, and more than half of them decide.
+     *
+     * @param founders names of members, in any order
+     * @throws IllegalArgumentException for a name that no tenant can have, or an unknown founder
+     */
+    public Genesis genesis(String name, Collection<String> founders) {
+        List<Member> chosen = chosen(founders);
+        List<Governor> governors = chosen.stream()
+                .map(Member::governor)
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        int majority = chosen.size() / 2 + 1;
+        long delay = model.governance().orElseThrow().delayMs();
+        return new Genesis(
+                TenantNames.require(name),
+                model.timestamp(),
+                model.engine(),
+                new ValidatorSet(0, chosen.stream().map(Member::validator).toList()),
+                model.openNetwork(),
+                model.nodes(),
+                model.parameters(),
+                model.contracts(),
+                model.accounts(),
+                Optional.of(new Governance(governors, majority, majority, delay)));
+    }
+
+    /** The members with some names, sorted by name. */
+    List<Member> chosen(Collection<String> founders) {
+        Set<String> unknown = new TreeSet<>(founders);
+        List<Member> chosen =
+                members.stream().filter(member -> unknown.remove(member.name())).toList();
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException("the template has no members " + unknown + "; mind the case");
+        } else if (chosen.isEmpty()) {
+            throw new IllegalArgumentException("a ledger needs at least one founder");
+        }
+        return chosen;
+    }
+
+    /** The calls of the first decision. */
+    List<AccessContract.Grant> grants(Collection<String> founders) {
+        List<Member> chosen = chosen(founders);
+        List<AccessContract.Grant> grants = roles.stream()
+                .flatMap(role -> chosen.stream()
+                        .filter(founder -> role.member().orElse(founder.name()).equals(founder.name()))
+                        .map(role::grantTo))
+                .toList();
+        if (grants.size() > Proposal.MAX_CALLS) {
+            throw new IllegalArgumentException("the first decision grants at most " + Proposal.MAX_CALLS
+                    + " roles, and these founders would get " + grants.size());
+        }
+        return grants;
+    }
+}

@@ -1,0 +1,43 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.node.internal.tenant.PodSet;
+
+/** Reads the place of a host in a set of pods from the settings {@code host.pod*}. */
+record PodSettings(NodeSettings settings) {
+    private static final Pattern NUMBERED_NAME = Pattern.compile("(?:.*-)?([0-9]{1,3})");
+
+    /** The set as its file has it now; empty for a host on its own. */
+    Optional<PodSet> read() {
+        if (settings.text(Setting.HOST_POD).isEmpty()) {
+            return Optional.empty();
+        }
+        Matcher name = NUMBERED_NAME.matcher(settings.text(Setting.HOST_POD));
+        String pattern = settings.text(Setting.HOST_POD_ADDRESS);
+        if (!name.matches()) {
+            throw settings.wrong(Setting.HOST_POD, "expected a name that ends with a number, such as tallystick-0");
+        } else if (!pattern.contains(PodSet.NUMBER)) {
+            throw settings.wrong(Setting.HOST_POD_ADDRESS, "expected HOST:PORT with {} for the number of a pod");
+        } else if (settings.text(Setting.HOST_LISTEN).isEmpty()) {
+            throw settings.wrong(Setting.HOST_LISTEN, "a pod needs it, or it can take no tenant");
+        }
+        PodSet pods = settings.read(
+                Setting.HOST_PODS_FILE, unused -> new PodSet(Integer.parseInt(name.group(1)), size(), pattern));
+        settings.read(Setting.HOST_POD_ADDRESS, unused -> NetworkSettings.address(pods.addressOf(pods.own())));
+        return Optional.of(pods);
+    }
+
+    private int size() {
+        try {
+            return Integer.parseInt(
+                    Files.readString(settings.path(Setting.HOST_PODS_FILE)).strip());
+        } catch (IOException | NumberFormatException e) {
+            throw settings.wrong(
+                    Setting.HOST_PODS_FILE, settings.path(Setting.HOST_PODS_FILE) + " must hold the number of pods");
+        }
+    }
+}

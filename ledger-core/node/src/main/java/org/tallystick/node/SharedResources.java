@@ -1,0 +1,120 @@
+package org.tallystick.node;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerHost;
+import org.tallystick.contract.Contract;
+import org.tallystick.gateway.HttpPort;
+import org.tallystick.node.internal.tenant.FirstRoles;
+import org.tallystick.p2p.PeerPort;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.storage.attachments.FileKeyVault;
+import org.tallystick.storage.rocksdb.RocksDbMemory;
+
+/** What the tenants of a host share: threads, memory, ports, keys and the database. Safe for use by several threads. */
+final class SharedResources implements AutoCloseable {
+    /** What the application that embeds a host adds to each tenant. */
+    record Additions(
+            List<Contract<?>> contracts,
+            Optional<DataSource> database,
+            List<BiConsumer<String, LedgerBuilder>> customizers) {}
+
+    private final Additions additions;
+    private final Optional<SqlProjection> database;
+    private final RocksDbMemory memory;
+    private final Function<Path, KeyVault> vaults;
+    private final LedgerHost threads;
+    private final PeerPort peers;
+    private volatile Optional<HttpPort> http = Optional.empty();
+
+    /** Opens the port for peers. */
+    SharedResources(NodeSettings settings, Additions additions) {
+        this.additions = additions;
+        this.database = additions.database().map(SqlProjection::into);
+        this.memory = settings.bytes(Setting.HOST_CACHE_MB, RocksDbMemory::of);
+        this.vaults = FileKeyVault.sharing(
+                settings.secret(Setting.PASSPHRASE_FILE),
+                settings.identity().nodeId().key().encoded());
+        this.threads = LedgerHost.of(limits(settings));
+        try {
+            this.peers = new NetworkSettings(settings).listener().openPort();
+        } catch (RuntimeException e) {
+            threads.close();
+            throw e;
+        }
+    }
+
+    private static LedgerHost.Limits limits(NodeSettings settings) {
+        LedgerHost.Limits preset = LedgerHost.Limits.defaults();
+        LedgerHost.Limits withThreads = settings.read(
+                Setting.HOST_THREADS, text -> text.equals("0") ? preset : preset.withThreads(Integer.parseInt(text)));
+        return settings.bytes(
+                Setting.HOST_MEMORY_MB, bytes -> bytes == 0 ? withThreads : withThreads.withMemory(bytes));
+    }
+
+    /** Opens the port for HTTP, before the first tenant. */
+    void openHttp(HttpPort.Builder port) {
+        http = Optional.of(port.open());
+    }
+
+    Optional<HttpPort> http() {
+        return http;
+    }
+
+    String listenAddress() {
+        return peers.listenAddress();
+    }
+
+    /** Throws for the wrong values that show without the tenant's files. */
+    void check(String name, NodeSettings tenant) {
+        NetworkSettings network = new NetworkSettings(tenant);
+        network.transportOn(peers);
+        http.ifPresent(port -> network.gatewayOn(port, name));
+        tenant.storage();
+        tenant.flag(Setting.PROJECTION);
+        tenant.application();
+    }
+
+    /** Opens the ledger of a tenant. */
+    Ledger open(String name, NodeSettings tenant) {
+        NetworkSettings network = new NetworkSettings(tenant);
+        LedgerBuilder node = tenant.builder(
+                        additions.contracts(),
+                        network.transportOn(peers),
+                        tenant.storage().sharing(memory),
+                        vaults)
+                .host(threads);
+        tenant.addServices(node, projection(name, tenant), http.map(port -> network.gatewayOn(port, name)));
+        FirstRoles.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
+        additions.customizers().forEach(customizer -> customizer.accept(name, node));
+        return node.open();
+    }
+
+    private Optional<SqlProjection> projection(String name, NodeSettings tenant) {
+        if (!tenant.flag(Setting.PROJECTION)) {
+            return Optional.empty();
+        }
+        return Optional.of(database.orElseGet(() -> SqlProjection.embedded(tenant.path(Setting.DIRECTORY)))
+                .tenant(name));
+    }
+
+    /** Drops what a closed tenant has in the host's database. */
+    void dropSchema(String name) {
+        database.ifPresent(shared -> shared.tenant(name).dropSchema());
+    }
+
+    @Override
+    public void close() {
+        try (threads;
+                peers) {
+            http.ifPresent(HttpPort::close);
+        }
+    }
+}

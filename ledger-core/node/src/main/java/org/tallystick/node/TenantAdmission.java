@@ -1,0 +1,128 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.LedgerTemplate.Member;
+import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.FirstRoles;
+import org.tallystick.node.internal.tenant.PodSet;
+import org.tallystick.node.internal.tenant.TenantRecord;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+
+/** Gives a host a ledger that none of its organisation's hosts has. The tenant exists from the moment its record is written. */
+record TenantAdmission(
+        NodeSettings host,
+        Tenants tenants,
+        TenantMoves moves,
+        SharedResources resources,
+        Supplier<Optional<PodSet>> pods) {
+    /** Puts further files into the draft of a tenant. */
+    interface Contents {
+        void writeTo(Path draft) throws IOException;
+    }
+
+    Hash found(String name, LedgerTemplate template, Collection<String> founders, Map<String, String> settings) {
+        Genesis genesis = template.genesis(name, founders);
+        List<Member> chosen = template.chosen(founders);
+        List<AccessContract.Grant> grants = template.grants(founders);
+        Member own = ownAmong(chosen);
+        List<String> peers = chosen.stream()
+                .filter(founder -> !founder.equals(own))
+                .flatMap(founder -> founder.peers().stream())
+                .toList();
+        Map<String, String> values = new HashMap<>(settings);
+        values.putIfAbsent(Setting.PEERS.key(), String.join(",", peers));
+        return add(name, genesis, values, draft -> {
+            if (!grants.isEmpty()) {
+                FirstRoles.note(draft, own.equals(chosen.get(0)), SystemRuntime.CLOCK.instant(), grants);
+            }
+        });
+    }
+
+    private Member ownAmong(List<Member> founders) {
+        return founders.stream()
+                .filter(founder -> founder.validator().equals(host.validator(founder.name())))
+                .findFirst()
+                .orElseThrow(() -> new LedgerException("none of the founders "
+                        + founders.stream().map(Member::name).toList()
+                        + " has this host's keys in the template; name your own organisation too, and check its card"));
+    }
+
+    Hash add(String name, Genesis genesis, Map<String, String> settings, Contents further) {
+        Hash chain = GenesisCodec.chainId(genesis);
+        Set<String> declaredLosses = check(name, settings);
+        tenants.change(name, slot -> {
+            TenantRecord wanted = new TenantRecord(
+                    chain, name, Stage.HERE, 0, tenants.register().self(), false);
+            boolean isRepeated = tenants.register()
+                    .named(name)
+                    .filter(known -> known.chain().equals(chain) && known.stage() == Stage.HERE)
+                    .isPresent();
+            if (!isRepeated) {
+                admit(wanted, genesis, declaredLosses, draft -> {
+                    SettingsFile.write(draft, settings);
+                    further.writeTo(draft);
+                });
+            }
+            tenants.reporting(slot, tenants::settle);
+        });
+        return chain;
+    }
+
+    /** Throws for settings that are plainly wrong; returns the losses that they declare. */
+    Set<String> check(String name, Map<String, String> settings) {
+        try (NodeSettings tenant = tenants.settingsOf(name).with(settings)) {
+            resources.check(name, tenant);
+            return tenant.declaredLosses();
+        }
+    }
+
+    private void admit(TenantRecord wanted, Genesis genesis, Set<String> declaredLosses, Contents contents)
+            throws IOException {
+        Optional<String> obstacle = tenants.register().obstacleTo(wanted);
+        if (obstacle.isPresent()) {
+            throw new LedgerException(obstacle.get());
+        }
+        long generation;
+        try {
+            if (tenants.register().named(wanted.name()).isEmpty() && isAdopted(wanted, genesis)) {
+                tenants.files().discardDraft(wanted);
+            } else {
+                Path draft = tenants.files().newDraft(wanted);
+                GenesisFile.save(draft.resolve(Setting.GENESIS.preset()), genesis);
+                contents.writeTo(draft);
+            }
+            generation = moves.claim(wanted, declaredLosses, pods.get());
+        } catch (IOException | RuntimeException e) {
+            tenants.files().discardDraft(wanted);
+            throw e;
+        }
+        tenants.register().admit(wanted.in(Stage.HERE, generation, wanted.holder()));
+    }
+
+    /** Whether the operator has put the directory of a stopped node of this ledger in the tenant's place. */
+    private boolean isAdopted(TenantRecord wanted, Genesis genesis) {
+        Path directory = tenants.files().of(wanted.name());
+        Path file = directory.resolve(Setting.GENESIS.preset());
+        if (Files.exists(directory)
+                && !(Files.exists(file) && GenesisFile.load(file).equals(genesis))) {
+            throw new LedgerException(directory + " has files, but not this genesis; move it away");
+        }
+        return Files.exists(directory);
+    }
+}

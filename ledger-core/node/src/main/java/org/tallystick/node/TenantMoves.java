@@ -1,0 +1,141 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.tenant.HostConnection;
+import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Kind;
+import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Verdict;
+import org.tallystick.node.internal.tenant.HostLink;
+import org.tallystick.node.internal.tenant.HostRef;
+import org.tallystick.node.internal.tenant.PodSet;
+import org.tallystick.node.internal.tenant.TenantArchive;
+import org.tallystick.node.internal.tenant.TenantRecord;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.node.internal.tenant.TenantRegister;
+
+/**
+ * What a host asks of its organisation's other hosts; {@link TenantArrivals} answers there. Callers hold the tenant's lock.
+ *
+ * <p>A tenant never votes in two places: its record says {@code LEAVING}, and names one receiver, before a byte is sent. From then on
+ * only that receiver's answer opens or removes it here.
+ */
+record TenantMoves(Tenants tenants, HostLink link) {
+    private static final Logger LOG = LoggerFactory.getLogger(TenantMoves.class);
+
+    private TenantRegister register() {
+        return tenants.register();
+    }
+
+    /**
+     * Has every pod note that this host begins a ledger. All ask pod 0 first, so of two that try at once only one goes on.
+     *
+     * @return the highest generation that any of them knows
+     */
+    long claim(TenantRecord tenant, Set<String> declaredLosses, Optional<PodSet> pods) throws IOException {
+        if (pods.isEmpty()) {
+            return register().claim(tenant, declaredLosses);
+        }
+        long generation = 0;
+        for (int pod : pods.get().withOwn()) {
+            long known = pod == pods.get().own()
+                    ? register().claim(tenant, declaredLosses)
+                    : claimAt(pods.get().addressOf(pod), new Request(Kind.CLAIM, tenant, 0, declaredLosses));
+            generation = Math.max(generation, known);
+        }
+        return generation;
+    }
+
+    private long claimAt(String address, Request claim) throws IOException {
+        try (HostConnection other = connect(address)) {
+            return requireAccepted(other.ask(claim)).generation();
+        }
+    }
+
+    private HostConnection connect(String address) throws IOException {
+        HostConnection other = link.connect(NetworkSettings.address(address));
+        if (other.peerId().equals(register().self().id())) {
+            other.close();
+            throw new LedgerException(address + " is this host, or runs on a copy of its directory");
+        }
+        return other;
+    }
+
+    private static Answer requireAccepted(Answer answer) {
+        if (answer.verdict() != Verdict.ACCEPTED) {
+            throw new LedgerException(answer.reason());
+        }
+        return answer;
+    }
+
+    /** Moves a tenant that is here. It runs on undisturbed unless the other host answers that it would take it. */
+    void move(TenantSlot slot, TenantRecord tenant, String address) throws IOException {
+        if (slot.open().isEmpty()) {
+            tenants.files().complete(tenant);
+        }
+        long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
+        TenantRecord leaving;
+        try (HostConnection other = connect(address)) {
+            Answer answer = requireAccepted(other.ask(new Request(Kind.OFFER, tenant, bytes, Set.of())));
+            long generation = Math.max(tenant.generation(), answer.generation()) + 1;
+            leaving = tenant.in(Stage.LEAVING, generation, new HostRef(other.peerId(), address));
+        }
+        register().put(leaving);
+        handOver(slot, leaving);
+    }
+
+    /** Goes on with a tenant that is leaving, until the receiver has it or has refused it. May be repeated. */
+    void handOver(TenantSlot slot, TenantRecord leaving) throws IOException {
+        tenants.settle(slot); // closes it
+        String lossCode = leaving.holder().lossCode(leaving.chain());
+        if (declaredLosses(slot.name).contains(lossCode)) {
+            tenants.files().forgetVotes(leaving); // the receiver may have cast later ones
+            takeBack(slot, leaving);
+            return;
+        }
+        Answer answer;
+        try {
+            answer = send(leaving);
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + "; it stays closed until " + leaving.holder() + " answers. Only if that is gone"
+                            + " for good, add the tenant's setting declare-loss=" + lossCode,
+                    e);
+        }
+        if (answer.verdict() == Verdict.REFUSED) {
+            takeBack(slot, leaving);
+        }
+        requireAccepted(answer);
+        register().put(leaving.in(Stage.MOVED));
+        LOG.info("The tenant {} has moved to {}.", slot.name, leaving.holder());
+        tenants.settle(slot);
+    }
+
+    private Set<String> declaredLosses(String name) {
+        String codes = tenants.settingsOf(name).ownValues().getOrDefault(Setting.DECLARE_LOSS.key(), "");
+        return Set.copyOf(List.of(codes.split("[,\\s]+")));
+    }
+
+    private Answer send(TenantRecord leaving) throws IOException {
+        TenantArchive archive = TenantArchive.of(tenants.files().of(leaving.name()));
+        try (HostConnection other =
+                link.connect(NetworkSettings.address(leaving.holder().address()))) {
+            if (!other.peerId().equals(leaving.holder().id())) {
+                throw new IOException("its address now leads to the host " + other.peerId());
+            }
+            Answer first = other.ask(new Request(Kind.HAND_OVER, leaving, archive.bytes(), Set.of()));
+            return first.verdict() == Verdict.SEND ? other.send(archive) : first;
+        }
+    }
+
+    private void takeBack(TenantSlot slot, TenantRecord leaving) throws IOException {
+        register().put(leaving.in(Stage.HERE, leaving.generation(), register().self()));
+        tenants.settle(slot);
+    }
+}

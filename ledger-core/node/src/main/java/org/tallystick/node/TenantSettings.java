@@ -1,0 +1,74 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.TenantFiles;
+
+/** Lays the settings of a tenant over those of its host. Relative paths then start in the tenant's directory. */
+record TenantSettings(NodeSettings host, String name) {
+    /** These make sense for one ledger only, or mean something else for the host. */
+    private static final List<Setting> NOT_INHERITED = List.of(
+            Setting.DEVELOPMENT,
+            Setting.GENESIS,
+            Setting.TENANTS,
+            Setting.CHECKPOINT,
+            Setting.DECLARE_LOSS,
+            Setting.GATEWAY_ADDRESSES);
+
+    /** These files stay in the host's directory. */
+    private static final List<Setting> FILES_OF_HOST =
+            List.of(Setting.KEYS, Setting.PASSPHRASE_FILE, Setting.ANCHOR_ROOTS);
+
+    Path directory() {
+        return new TenantFiles(host.path(Setting.DIRECTORY)).of(name);
+    }
+
+    /** With the tenant's file. */
+    NodeSettings load() {
+        return with(ownValues());
+    }
+
+    Map<String, String> ownValues() {
+        if (!Files.isDirectory(directory())) {
+            throw new SettingException("there is no directory " + directory() + " of a tenant " + name);
+        }
+        try {
+            return SettingsFile.read(directory());
+        } catch (IOException e) {
+            throw new SettingException("the settings in " + directory() + " cannot be read: " + e);
+        }
+    }
+
+    /** With values by their keys, in place of the tenant's file. */
+    NodeSettings with(Map<String, String> values) {
+        SettingsFile own = SettingsFile.of(values, Map.of());
+        Map<Setting, String> given = new EnumMap<>(Setting.class);
+        given.putAll(host.given());
+        NOT_INHERITED.forEach(given::remove);
+        FILES_OF_HOST.forEach(setting -> given.put(setting, host.path(setting).toString()));
+        own.own().forEach((setting, value) -> {
+            if (setting.isOfHost()) {
+                throw new SettingException("remove " + setting.key() + " from the settings of " + name
+                        + ": the host sets it for all its tenants");
+            }
+            given.put(setting, value);
+        });
+        given.put(Setting.DIRECTORY, directory().toString());
+        Map<String, String> ofApplication = new HashMap<>();
+        if (!own.own().containsKey(Setting.APPLICATION)) {
+            ofApplication.putAll(host.values().ofApplication());
+        }
+        own.ofApplication().forEach((key, value) -> {
+            ofApplication.remove(LoadedApplication.variableOf(key)); // the host's environment would win
+            ofApplication.put(key, value);
+        });
+        return new NodeSettings(name + "'s setting ", new SettingsFile(given, ofApplication), Optional.of(host));
+    }
+}

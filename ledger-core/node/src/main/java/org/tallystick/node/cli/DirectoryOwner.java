@@ -1,0 +1,38 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/** Keeps root from writing into the directory of another user's node. */
+final class DirectoryOwner {
+    private DirectoryOwner() {}
+
+    /** Returns the settings, unless this process would make files that the node cannot use. */
+    static NodeSettings require(NodeSettings settings) throws IOException {
+        if (System.getProperty("user.name").equals("root")) {
+            for (Path path : pathsOfOwner(settings)) {
+                String owner = Files.getOwner(path).getName();
+                if (!owner.equals("root")) {
+                    throw Exit.USAGE.because(path + " belongs to " + owner + ", who could not use files that root"
+                            + " makes; run this command as that user");
+                }
+            }
+        }
+        return settings;
+    }
+
+    /** What shows the node's user: its keys and its store, or else the directory that was prepared for it. */
+    private static List<Path> pathsOfOwner(NodeSettings settings) {
+        List<Path> used = Stream.of(
+                        settings.path(Setting.KEYS), settings.storage().directory())
+                .filter(Files::exists)
+                .toList();
+        Path home = settings.path(Setting.DIRECTORY);
+        return used.isEmpty() && Files.exists(home) ? List.of(home) : used;
+    }
+}

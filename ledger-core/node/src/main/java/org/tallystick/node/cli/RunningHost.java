@@ -1,0 +1,89 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.node.NodeHost;
+import org.tallystick.node.NodeHost.Tenant;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.tenant.TenantNames;
+
+/** The host as commands in its process see it. */
+record RunningHost(NodeHost host, NodeSettings settings) implements Running {
+    private static final long POLL_MS = 100;
+
+    @Override
+    public RunningNode node(Optional<String> tenant, Duration patience) throws InterruptedException {
+        String name = TenantNames.require(tenant.orElseThrow(
+                () -> Exit.USAGE.because("name a tenant with --tenant; tallystick tenant list shows them")));
+        await(() -> open(name).isPresent(), patience);
+        return open(name)
+                .orElseThrow(() -> Exit.NOT_READY.because(
+                        name + " is not open. " + tenant(name).describe()));
+    }
+
+    private Optional<RunningNode> open(String name) {
+        return host.ledger(name).flatMap(ledger -> host.settings(name).map(own -> new RunningNode(ledger, own)));
+    }
+
+    @Override
+    public RunningHost asHost() {
+        return this;
+    }
+
+    /** A tenant in any state; throws if the host has none of that name. */
+    Tenant tenant(String name) {
+        String pod = host.podOf(name)
+                .map(number -> "; that name belongs to the pod " + number)
+                .orElse("");
+        return host.tenant(TenantNames.require(name))
+                .orElseThrow(() -> Exit.USAGE.because("this host has no tenant " + name + pod));
+    }
+
+    /** Returns whether the condition came true in time. */
+    static boolean await(BooleanSupplier condition, Duration patience) throws InterruptedException {
+        long began = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - began >= patience.toNanos()) {
+                return false;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+        return true;
+    }
+
+    /** Names the tenants that need attention, after waiting for there to be none. */
+    Reply status(Duration patience) throws InterruptedException {
+        await(() -> host.tenants().stream().noneMatch(Tenant::needsAttention), patience);
+        List<Tenant> all = host.tenants();
+        List<Tenant> troubled = all.stream().filter(Tenant::needsAttention).toList();
+        List<String> warnings = host.warnings();
+        String text = Stream.of(
+                        Stream.of("Tenants: " + all.size() + "; " + troubled.size() + " need attention."),
+                        troubled.stream().map(tenant -> tenant.name() + ": " + tenant.describe()),
+                        warnings.stream())
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n"));
+        return Reply.of(troubled.isEmpty() && warnings.isEmpty() ? Exit.OK : Exit.ATTENTION, text)
+                .with("tenants", all.size())
+                .with("troubled", troubled.stream().map(RunningHost::json).toList())
+                .with("warnings", warnings);
+    }
+
+    static Map<String, Object> json(Tenant tenant) {
+        return object(
+                "name", tenant.name(),
+                "id", tenant.chainId(),
+                "state", tenant.state().name().toLowerCase(Locale.ROOT),
+                "detail", tenant.describe());
+    }
+}

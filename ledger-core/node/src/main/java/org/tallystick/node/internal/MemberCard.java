@@ -1,0 +1,58 @@
+package org.tallystick.node.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governor;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+
+/** The public keys of an organisation: all that travels when it founds or joins a ledger. */
+public record MemberCard(Validator validator, Governor governor) {
+    /** The name of the card in a node's directory. */
+    public static final String FILE = "card.json";
+
+    /** Reads a card; throws {@link LedgerException} if the file is none. */
+    public static MemberCard read(Path file) throws IOException {
+        try {
+            return parse(JsonText.parse(Files.readAllBytes(file)));
+        } catch (MalformedException e) {
+            throw new LedgerException(file + " is not a card of tallystick init: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads the object of {@link #json()}. */
+    public static MemberCard parse(JsonNode card) throws MalformedException {
+        Map<String, JsonNode> fields = card.object(Set.of("name", "key", "node", "account", "recovery_key"));
+        String name = fields.get("name").text();
+        return card.make(() -> new MemberCard(
+                new Validator(
+                        name,
+                        PublicKey.parse(fields.get("key").text()),
+                        new NodeId(PublicKey.parse(fields.get("node").text()))),
+                new Governor(
+                        name,
+                        AccountId.fromHex(fields.get("account").text()),
+                        PublicKey.parse(fields.get("recovery_key").text()))));
+    }
+
+    /** The card as an object of JSON. */
+    public Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("name", validator.name());
+        json.put("key", validator.key());
+        json.put("node", validator.node());
+        json.put("account", governor.account());
+        json.put("recovery_key", governor.recoveryKey());
+        return json;
+    }
+}

@@ -1,0 +1,108 @@
+package org.tallystick.node.internal;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.tenant.FileTrees;
+
+/**
+ * The values in the file of settings of a node or a tenant.
+ *
+ * @param ofApplication by their names after {@code application.}
+ */
+public record SettingsFile(Map<Setting, String> own, Map<String, String> ofApplication) {
+    /** The file's name in a directory. */
+    public static final String NAME = "tallystick.properties";
+
+    private static final String APPLICATION_KEYS = "application.";
+    private static final String APPLICATION_VARIABLES = "TALLYSTICK_APPLICATION_";
+
+    /** Copies the maps. */
+    public SettingsFile {
+        own = Map.copyOf(own);
+        ofApplication = Map.copyOf(ofApplication);
+    }
+
+    /** Sorts values by their keys; a variable of the environment overrides them. Throws for an unknown key. */
+    public static SettingsFile of(Map<String, String> values, Map<String, String> environment) {
+        SortedMap<String, String> rest = new TreeMap<>(values);
+        Map<Setting, String> own = new EnumMap<>(Setting.class);
+        for (Setting setting : Setting.values()) {
+            String value = environment.getOrDefault("TALLYSTICK_" + setting, rest.remove(setting.key()));
+            if (value != null) {
+                own.put(setting, value);
+            }
+        }
+        Map<String, String> ofApplication = new HashMap<>();
+        rest.forEach((key, value) -> {
+            if (!key.startsWith(APPLICATION_KEYS)) {
+                throw SettingException.unknown(
+                        key, Stream.of(Setting.values()).map(Setting::key).toList());
+            }
+            ofApplication.put(key.substring(APPLICATION_KEYS.length()), value);
+        });
+        environment.forEach((name, value) -> {
+            if (name.startsWith(APPLICATION_VARIABLES)) {
+                ofApplication.put(name.substring(APPLICATION_VARIABLES.length()), value);
+            }
+        });
+        return new SettingsFile(own, ofApplication);
+    }
+
+    /** The same with one more value. */
+    public SettingsFile with(Setting setting, String value) {
+        Map<Setting, String> changed = new HashMap<>(own);
+        changed.put(setting, value);
+        return new SettingsFile(changed, ofApplication);
+    }
+
+    /** The keys and values of the file in a directory; none if there is no file. */
+    public static SortedMap<String, String> read(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        Properties properties = new Properties();
+        try {
+            String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
+            properties.load(new StringReader(withoutByteOrderMark));
+        } catch (NoSuchFileException e) {
+            // Without a file, the environment and the presets are enough. A link shows that there should be one.
+            if (Files.isSymbolicLink(file)) {
+                throw new SettingException(file + " is a link to a file that does not exist");
+            }
+        } catch (CharacterCodingException e) {
+            throw new SettingException(file + " is not valid UTF-8; convert it, as with iconv");
+        }
+        SortedMap<String, String> values = new TreeMap<>();
+        properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
+        return values;
+    }
+
+    /** Replaces the file in a directory in one step, with a line for each value. */
+    public static void write(Path directory, Map<String, String> values) throws IOException {
+        Properties properties = new Properties();
+        properties.putAll(values);
+        StringWriter text = new StringWriter();
+        properties.store(text, null);
+        FileTrees.write(
+                directory.resolve(NAME),
+                text.toString()
+                        .lines()
+                        .filter(line -> !line.startsWith("#")) // the date
+                        .sorted()
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining()));
+    }
+}

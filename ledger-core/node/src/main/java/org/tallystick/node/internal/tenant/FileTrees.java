@@ -1,0 +1,76 @@
+package org.tallystick.node.internal.tenant;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.Interrupts;
+
+/** Steps on files and directories that are on the disk when they return. None follows a link. */
+public final class FileTrees {
+    private FileTrees() {}
+
+    /** Makes a directory that only its owner can enter, if it is missing. */
+    public static Path makeDirectory(Path directory) throws IOException {
+        OwnerOnlyFile.directory(directory);
+        sync(directory.getParent());
+        return directory;
+    }
+
+    /** Makes or replaces a text file in one step. */
+    public static void write(Path file, String text) throws IOException {
+        Path draft = file.resolveSibling(file.getFileName() + ".draft");
+        DurableFile.replace(file, draft, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Gives a file or directory another place in one step. */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        sync(to.getParent());
+        sync(from.getParent());
+    }
+
+    /** Removes a file, or a directory with all in it, if it exists. */
+    public static void delete(Path path) throws IOException {
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            deleteUnsynced(path);
+            sync(path.getParent());
+        }
+    }
+
+    private static void deleteUnsynced(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (String name : namesIn(path)) {
+                deleteUnsynced(path.resolve(name));
+            }
+        }
+        Files.delete(path);
+    }
+
+    /** The names in a directory, sorted; none if it is missing. */
+    public static List<String> namesIn(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.notExists(directory) ? Stream.empty() : Files.list(directory)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    /** Makes the names in a directory durable. Windows cannot open a directory for that. */
+    static void sync(Path directory) throws IOException {
+        if (File.separatorChar == '/') {
+            Interrupts.shield(() -> {
+                try (FileChannel channel = FileChannel.open(directory)) {
+                    channel.force(true);
+                    return null;
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package org.tallystick.node.internal.tenant;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * Grants the first roles of a template, for which a genesis has no place. The first founder proposes them, and each other founder
+ * approves a proposal with exactly the calls that its own template gave. A host votes once, in the first epoch and within 30 days;
+ * until then a file in the tenant's directory holds the calls.
+ */
+public final class FirstRoles implements LedgerService {
+    private static final String FILE = "first-roles.json";
+    private static final Duration TERM = Duration.ofDays(30);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+    private record Duty(boolean proposes, Instant until, List<Grant> grants) {}
+
+    private final Path file;
+    private final Function<Ledger, AccountClient> account;
+    private volatile Optional<String> waitsFor = Optional.of("they are being decided");
+    private volatile NodeRuntime runtime;
+    private Executor steps;
+
+    private FirstRoles(Path file, Function<Ledger, AccountClient> account) {
+        this.file = file;
+        this.account = account;
+    }
+
+    /** Notes the duty in the directory or draft of a tenant. */
+    public static void note(Path directory, boolean proposes, Instant now, List<Grant> grants) throws IOException {
+        List<Map<String, Object>> items = grants.stream()
+                .map(grant -> object(
+                        "role", grant.holder().role(),
+                        "account", grant.holder().account().toString(),
+                        "scope", grant.holder().scope(),
+                        "up_to", Long.toString(grant.terms().upTo().units())))
+                .toList();
+        long until = now.plus(TERM).toEpochMilli();
+        FileTrees.write(
+                directory.resolve(FILE),
+                JsonText.print(object("proposes", proposes, "until_ms", until, "grants", items)));
+    }
+
+    /** The service for a tenant that still has the duty. */
+    public static Optional<LedgerService> of(Path directory, Function<Ledger, AccountClient> account) {
+        Path file = directory.resolve(FILE);
+        return Files.exists(file) ? Optional.of(new FirstRoles(file, account)) : Optional.empty();
+    }
+
+    private Duty read() throws IOException, MalformedException {
+        Map<String, JsonNode> duty =
+                JsonText.parse(Files.readAllBytes(file)).object(Set.of("proposes", "until_ms", "grants"));
+        List<Grant> grants = new ArrayList<>();
+        for (JsonNode item : duty.get("grants").list(Proposal.MAX_CALLS)) {
+            Map<String, JsonNode> grant = item.object(Set.of("role", "account", "scope", "up_to"));
+            AccountId holder = AccountId.fromHex(grant.get("account").text());
+            Amount upTo = Amount.of(Long.parseLong(grant.get("up_to").text()));
+            grants.add(new Grant(
+                    new AccessContract.Holder(
+                            grant.get("role").text(), holder, grant.get("scope").text()),
+                    new AccessContract.Terms(Optional.empty(), upTo)));
+        }
+        Instant until = Instant.ofEpochMilli(duty.get("until_ms").number(0, Long.MAX_VALUE));
+        return new Duty(duty.get("proposes").truth(), until, grants);
+    }
+
+    @Override
+    public void start(Ledger ledger) {
+        runtime = ledger.operations().newRuntime("tallystick-first-roles", Duration.ZERO);
+        steps = runtime.serial("vote");
+        ledger.ready().thenRun(() -> steps.execute(() -> attempt(ledger, FIRST_PAUSE)));
+    }
+
+    private void attempt(Ledger ledger, Duration pause) {
+        try {
+            waitsFor = vote(ledger, read());
+            if (waitsFor.isEmpty()) {
+                FileTrees.delete(file);
+                return;
+            }
+        } catch (InterruptedException e) {
+            return; // the tenant closes
+        } catch (IOException | MalformedException | ExecutionException | RuntimeException e) {
+            waitsFor = Optional.of(e.toString());
+        }
+        Duration next = pause.compareTo(LONGEST_PAUSE.dividedBy(2)) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+        runtime.schedule(pause, () -> steps.execute(() -> attempt(ledger, next)));
+    }
+
+    /** Returns what this host waits for; nothing when its duty is over. */
+    private Optional<String> vote(Ledger ledger, Duty duty) throws InterruptedException, ExecutionException {
+        if (!ledger.health().isRunning()) {
+            return Optional.of("calls cannot become final");
+        }
+        Proposal own = ledger.governance().proposal(duty.grants().toArray(Call<?>[]::new));
+        // Read before the roles, so that a proposal which is carried out in between is seen in one of the two.
+        Optional<OpenProposal> open = ledger.governance().status().get().orElseThrow().open().stream()
+                .filter(other -> other.proposal().calls().equals(own.calls()))
+                .findFirst();
+        if (own.epoch() > 0
+                || ledger.now().isAfter(duty.until())
+                || isInForce(ledger, duty.grants().get(0))) {
+            return Optional.empty();
+        }
+        AccountClient governor = account.apply(ledger);
+        if (open.isPresent()) {
+            boolean hasVoted = open.get().approvals().contains(governor.id())
+                    || open.get().objections().contains(governor.id());
+            if (!hasVoted) {
+                await(governor.call(new GovernanceContract.Approve(
+                        open.get().proposer(), open.get().id())));
+            }
+        } else if (duty.proposes()) {
+            await(governor.call(new GovernanceContract.Propose(own)));
+        } else {
+            return Optional.of("the first founder has not proposed those of this host's template");
+        }
+        return Optional.empty();
+    }
+
+    private static <R> void await(CompletableFuture<CallResult<R>> call)
+            throws InterruptedException, ExecutionException {
+        call.get().resultOrThrow();
+    }
+
+    private static boolean isInForce(Ledger ledger, Grant grant) throws InterruptedException, ExecutionException {
+        return ledger.query(new AccessContract.HoldersOf(grant.holder().role(), Optional.empty())).get().stream()
+                .anyMatch(held -> held.holder().equals(grant.holder()));
+    }
+
+    @Override
+    public List<String> warnings() {
+        return waitsFor.stream()
+                .map(reason -> "The first roles are not granted yet: " + reason
+                        + ". If this lasts, compare the templates, and decide on the roles with tallystick vote.")
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        if (runtime != null) {
+            runtime.close();
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package org.tallystick.node.internal.tenant;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.spi.transport.TransportException;
+
+/** The connections of a host to its organisation's other hosts, and the port on which it takes theirs. For any thread. */
+public final class HostLink implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostLink.class);
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+
+    /** Beyond this many inbound connections, a new one replaces the oldest that has not proved the key. */
+    static final int MAX_INBOUND = 32;
+
+    /** Answers the request of another host. */
+    public interface Handler {
+        /** Called on a thread of the connection; may block. */
+        Answer answer(Request request, HostConnection connection) throws IOException;
+    }
+
+    private final HostTls tls;
+    private final String ownId;
+    private final Queue<HostConnection> inbound = new ConcurrentLinkedQueue<>();
+    private final Queue<HostConnection> outbound = new ConcurrentLinkedQueue<>();
+    private volatile Optional<ServerSocket> server = Optional.empty();
+    private volatile boolean closed;
+
+    /** Neither listens nor connects yet. */
+    public HostLink(HostTls tls, String ownId) {
+        this.tls = tls;
+        this.ownId = ownId;
+    }
+
+    /**
+     * Takes connections until it is closed.
+     *
+     * @throws TransportException when the address is in use
+     */
+    public void listen(InetSocketAddress address, UpkeepThreads owner, Handler handler) throws IOException {
+        Executor threads = owner.pool("link", MAX_INBOUND + 1); // one for the port
+        ServerSocket socket = new ServerSocket();
+        server = Optional.of(socket);
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(resolved(address));
+        } catch (IOException e) {
+            throw new TransportException("cannot listen for other hosts on " + address + ": " + e.getMessage(), e);
+        }
+        threads.execute(() -> accept(socket, threads, handler));
+    }
+
+    /** HOST:PORT on which it listens, if it does. */
+    public Optional<String> listenAddress() {
+        return server.map(socket -> socket.getInetAddress().getHostAddress() + ":" + socket.getLocalPort());
+    }
+
+    @SuppressWarnings("AddressSelection") // the name of one host
+    private static InetSocketAddress resolved(InetSocketAddress address) {
+        return new InetSocketAddress(address.getHostString(), address.getPort());
+    }
+
+    private void accept(ServerSocket socket, Executor threads, Handler handler) {
+        while (!closed) {
+            try {
+                HostConnection connection = new HostConnection(socket.accept());
+                inbound.add(connection);
+                if (inbound.size() > MAX_INBOUND) {
+                    dropOldestStranger();
+                }
+                if (closed) {
+                    connection.close();
+                }
+                threads.execute(() -> serve(connection, handler));
+            } catch (IOException e) {
+                if (!closed) {
+                    LOG.warn("no connection of another host can be accepted: {}", e.toString());
+                    LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+                }
+            }
+        }
+    }
+
+    private void dropOldestStranger() {
+        inbound.stream().filter(open -> !open.isAuthenticated()).findFirst().ifPresent(stranger -> {
+            stranger.close();
+            inbound.remove(stranger);
+        });
+    }
+
+    private void serve(HostConnection connection, Handler handler) {
+        try (connection) {
+            connection.handshake(tls, false, ownId);
+            connection.answer(handler.answer(connection.readRequest(), connection));
+            connection.awaitEnd();
+        } catch (IOException e) {
+            LOG.debug("a connection of another host has ended", e); // that host reports it, and tries again
+        } finally {
+            inbound.remove(connection);
+        }
+    }
+
+    /** Connects to another host of the organisation. Blocks until both have proved the key. */
+    public HostConnection connect(InetSocketAddress address) throws IOException {
+        Socket socket = new Socket();
+        HostConnection connection = new HostConnection(socket);
+        outbound.add(connection);
+        try {
+            if (closed) {
+                throw new IOException("this host is closed");
+            }
+            socket.connect(resolved(address), CONNECT_TIMEOUT_MS);
+            connection.handshake(tls, true, ownId);
+            return connection;
+        } catch (IOException e) {
+            connection.close();
+            throw new IOException(
+                    "no host of this organisation answers at " + address.getHostString() + ":" + address.getPort()
+                            + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Closes the connections that have been silent for too long, which frees their threads. Call it every few seconds. */
+    public void closeOverdue(long nowNanos) {
+        outbound.removeIf(HostConnection::isClosed);
+        for (Queue<HostConnection> connections : List.of(inbound, outbound)) {
+            connections.stream().filter(open -> open.isOverdue(nowNanos)).forEach(HostConnection::close);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        inbound.forEach(HostConnection::close);
+        outbound.forEach(HostConnection::close);
+        if (server.isPresent()) {
+            server.get().close();
+        }
+    }
+}

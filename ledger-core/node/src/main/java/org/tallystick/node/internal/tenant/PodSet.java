@@ -1,0 +1,59 @@
+package org.tallystick.node.internal.tenant;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+
+/**
+ * The hosts over which an organisation spreads its tenants, numbered from 0 as the pods of a StatefulSet are.
+ *
+ * <p>A tenant belongs to the pod with the highest SHA-256 of {@code NAME/NUMBER} (rendezvous hashing). So a further pod takes its
+ * share from all others, and nothing moves between these.
+ *
+ * @param own the number of this pod; at least {@code size} while it is being emptied
+ * @param size the number of pods that get tenants
+ * @param addressPattern HOST:PORT of a pod, with {@link #NUMBER} for its number
+ */
+public record PodSet(int own, int size, String addressPattern) {
+    /** Stands for a pod's number in an address. */
+    public static final String NUMBER = "{}";
+
+    /** The most pods. */
+    public static final int MAX_SIZE = 1_000;
+
+    /** Checks the size. */
+    public PodSet {
+        if (size < 1 || size > MAX_SIZE) {
+            throw new IllegalArgumentException("expected a number of pods from 1 to " + MAX_SIZE + ", not " + size);
+        }
+    }
+
+    /** The number of the pod to which a tenant belongs. */
+    public int homeOf(String tenant) {
+        return IntStream.range(0, size)
+                .boxed()
+                .max(Comparator.comparing(
+                        pod -> Sha256.hash(Bytes.utf8(tenant + "/" + pod)).toHex()))
+                .orElseThrow();
+    }
+
+    /** Whether a tenant belongs to this pod. */
+    public boolean isHomeOf(String tenant) {
+        return homeOf(tenant) == own;
+    }
+
+    /** HOST:PORT of a pod. */
+    public String addressOf(int pod) {
+        return addressPattern.replace(NUMBER, Integer.toString(pod));
+    }
+
+    /** The pods that get tenants, and this one, in ascending order. */
+    public List<Integer> withOwn() {
+        return IntStream.concat(IntStream.range(0, size), IntStream.of(own))
+                .distinct()
+                .boxed()
+                .toList();
+    }
+}

@@ -1,0 +1,142 @@
+package org.tallystick.node.internal.tenant;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.SafeText;
+
+/**
+ * The directory of a closed tenant as a stream. Each entry is its relative path, its size (-1 for a directory), and its bytes; an
+ * empty path ends the stream.
+ */
+public final class TenantArchive {
+    /** What an entry counts beside its bytes, which bounds the number of entries too. */
+    private static final long ENTRY_BYTES = 4_096;
+
+    private static final long DIRECTORY = -1;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private record Entry(String path, long size) {
+        long weight() {
+            return ENTRY_BYTES + Math.max(0, size);
+        }
+    }
+
+    private final Path directory;
+    private final List<Entry> entries = new ArrayList<>();
+
+    private TenantArchive(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Lists a directory. Sockets are left out; a link is an error, since its target would stay behind. */
+    public static TenantArchive of(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(directory + " is missing, or is a link");
+        }
+        TenantArchive archive = new TenantArchive(directory);
+        archive.list("");
+        return archive;
+    }
+
+    private void list(String prefix) throws IOException {
+        for (String name : FileTrees.namesIn(directory.resolve(prefix))) {
+            Path path = directory.resolve(prefix + name);
+            if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+                continue; // only while the tenant runs, when the size is estimated
+            }
+            BasicFileAttributes found =
+                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (found.isSymbolicLink()) {
+                throw new IOException(path + " is a link; put its target in its place");
+            } else if (found.isDirectory()) {
+                entries.add(new Entry(prefix + name, DIRECTORY));
+                list(prefix + name + "/");
+            } else if (found.isRegularFile()) {
+                entries.add(new Entry(prefix + name, found.size()));
+            }
+        }
+    }
+
+    /** About the room that it needs on a disk. */
+    public long bytes() {
+        return entries.stream().mapToLong(Entry::weight).sum();
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        for (Entry entry : entries) {
+            out.writeUTF(entry.path());
+            out.writeLong(entry.size());
+            if (entry.size() != DIRECTORY) {
+                try (InputStream content = Files.newInputStream(directory.resolve(entry.path()))) {
+                    copy(content, out, entry.size());
+                }
+            }
+        }
+        out.writeUTF("");
+        out.flush();
+    }
+
+    /** Reads a stream of exactly the announced {@link #bytes()} into an empty directory. All is on the disk when this returns. */
+    static void read(DataInputStream in, long bytes, Path target) throws IOException {
+        List<Path> directories = new ArrayList<>(List.of(target));
+        long left = bytes;
+        for (String name = in.readUTF(); !name.isEmpty(); name = in.readUTF()) {
+            Entry entry = new Entry(name, in.readLong());
+            if (entry.size() < DIRECTORY || entry.size() > left || entry.weight() > left) {
+                throw new IOException("the files are larger than announced");
+            }
+            left -= entry.weight();
+            Path path = inside(target, name);
+            if (entry.size() == DIRECTORY) {
+                directories.add(Files.createDirectory(path));
+                continue;
+            }
+            try (FileOutputStream file =
+                    new FileOutputStream(Files.createFile(path).toFile())) {
+                copy(in, file, entry.size());
+                file.getFD().sync();
+            }
+            OwnerOnlyFile.restrict(path); // a key file must not be open to all
+        }
+        if (left != 0) {
+            throw new IOException("the files are smaller than announced");
+        }
+        for (Path made : directories) {
+            FileTrees.sync(made);
+        }
+    }
+
+    private static Path inside(Path target, String name) throws IOException {
+        boolean isPlain =
+                Stream.of(name.split("/", -1)).noneMatch(part -> part.matches("(?s)\\.{0,2}|.*[\\\\\\x00].*"));
+        if (!isPlain || !target.resolve(name).startsWith(target)) {
+            throw new IOException("the path " + SafeText.quote(name) + " leaves the tenant's directory");
+        }
+        return target.resolve(name);
+    }
+
+    private static void copy(InputStream from, OutputStream to, long size) throws IOException {
+        byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, size)];
+        for (long left = size; left > 0; ) {
+            int count = from.read(buffer, 0, (int) Math.min(buffer.length, left));
+            if (count < 0) {
+                throw new EOFException("a file has ended early");
+            }
+            to.write(buffer, 0, count);
+            left -= count;
+        }
+    }
+}

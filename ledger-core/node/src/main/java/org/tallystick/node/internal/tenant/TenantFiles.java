@@ -1,0 +1,147 @@
+package org.tallystick.node.internal.tenant;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.api.LedgerStores;
+import org.tallystick.model.Genesis;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/**
+ * The directories of a host's tenants. A tenant's directory is filled as a draft, and gets its place after its record was written.
+ * Each step can be repeated after a kill. Callers work on one tenant one at a time.
+ *
+ * @param home the host's directory
+ */
+public record TenantFiles(Path home) {
+    /** In a tenant's directory, as in that of a single node: its store. */
+    public static final String STORE = "store";
+
+    /** The root key of its attachments. */
+    public static final String VAULT = "vault";
+
+    private static final String RESTORING = "restoring";
+    private static final String RESTORED = "restored";
+
+    /** The directory of a tenant. */
+    public Path of(String name) {
+        return tenants().resolve(TenantNames.require(name));
+    }
+
+    private Path tenants() {
+        return home.resolve("tenants");
+    }
+
+    private Path drafts() {
+        return home.resolve("drafts");
+    }
+
+    private Path draftOf(TenantRecord tenant) {
+        return drafts().resolve(tenant.name() + "." + tenant.chain().toHex());
+    }
+
+    /** Makes the host's directories, and removes the drafts that a kill has left without a record. */
+    public void prepare(TenantRegister register) throws IOException {
+        FileTrees.makeDirectory(tenants());
+        FileTrees.makeDirectory(drafts());
+        if (!register.problems().isEmpty()) {
+            return; // a draft may belong to a record that cannot be read
+        }
+        Set<Path> recorded = register.tenants().stream().map(this::draftOf).collect(Collectors.toSet());
+        for (String name : FileTrees.namesIn(drafts())) {
+            if (!recorded.contains(drafts().resolve(name))) {
+                shred(drafts().resolve(name));
+            }
+        }
+    }
+
+    /** The directories among the tenants' that have no record. A host neither opens nor removes them. */
+    public List<Path> strays(TenantRegister register) throws IOException {
+        return FileTrees.namesIn(tenants()).stream()
+                .filter(name -> register.named(name).isEmpty())
+                .map(tenants()::resolve)
+                .filter(Files::exists) // else it was removed, with its record, since it was listed
+                .toList();
+    }
+
+    /** An empty draft for a tenant. */
+    public Path newDraft(TenantRecord tenant) throws IOException {
+        discardDraft(tenant);
+        return FileTrees.makeDirectory(draftOf(tenant));
+    }
+
+    /** Removes a draft that has no record. */
+    public void discardDraft(TenantRecord tenant) throws IOException {
+        shred(draftOf(tenant));
+    }
+
+    /** Completes what was prepared for a closed tenant: its draft, and a restored database. */
+    public void complete(TenantRecord tenant) throws IOException {
+        Path directory = of(tenant.name());
+        if (Files.exists(draftOf(tenant))) {
+            FileTrees.rename(draftOf(tenant), directory);
+        }
+        FileTrees.delete(directory.resolve(RESTORING));
+        Path restored = directory.resolve(RESTORED);
+        for (String part : FileTrees.namesIn(restored)) {
+            Path target = FileTrees.makeDirectory(directory.resolve(STORE)).resolve(part);
+            FileTrees.delete(target);
+            FileTrees.rename(restored.resolve(part), target);
+        }
+        FileTrees.delete(restored);
+    }
+
+    /**
+     * Reads a backup into the directory or draft of a tenant, which may run meanwhile. It takes effect at {@link #complete}.
+     * The vote journal stays, as when a damaged database is replaced; only a lone validator begins a new one, since no peer has the
+     * blocks of its later votes.
+     */
+    public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
+        Path work = directory.resolve(RESTORING);
+        FileTrees.delete(work);
+        try {
+            LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
+            boolean keepsVotes = genesis.validators().size() > 1;
+            for (String part : FileTrees.namesIn(work)) {
+                if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {
+                    FileTrees.delete(work.resolve(part));
+                }
+            }
+            FileTrees.rename(work, directory.resolve(RESTORED));
+        } finally {
+            FileTrees.delete(work);
+        }
+    }
+
+    /** Removes the vote journal of a closed tenant, which then votes only when its peers have confirmed that it may. */
+    public void forgetVotes(TenantRecord tenant) throws IOException {
+        Path aside = of(tenant.name()).resolve("votes.forgotten"); // a part of a journal would count as damage
+        Path votes = of(tenant.name()).resolve(STORE).resolve("votes");
+        FileTrees.delete(aside);
+        if (Files.exists(votes)) {
+            FileTrees.rename(votes, aside);
+            FileTrees.delete(aside);
+        }
+    }
+
+    /** Removes all files of a closed tenant. */
+    public void remove(TenantRecord tenant) throws IOException {
+        discardDraft(tenant);
+        shred(of(tenant.name()));
+    }
+
+    /** The root key is overwritten first, so that what the disk keeps of removed attachments cannot be read. */
+    private static void shred(Path directory) throws IOException {
+        Path vault = directory.resolve(VAULT);
+        if (Files.isRegularFile(vault)) {
+            try (RandomAccessFile file = new RandomAccessFile(vault.toFile(), "rwd")) { // "d": each write is durable
+                file.write(new byte[Math.toIntExact(file.length())]);
+            }
+        }
+        FileTrees.delete(directory);
+    }
+}

@@ -1,0 +1,167 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.model.Hash;
+import org.tallystick.node.NodeHost.State;
+import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+
+/** One host, whose tenants each have one validator. */
+class NodeHostTest {
+    @TempDir
+    private static Path directory;
+
+    private static TestHost us;
+    private static LedgerTemplate template;
+
+    @BeforeAll
+    static void start() {
+        us = TestHost.withNewKeys(directory.resolve("us"), Map.of(Setting.KEEP_BLOCKS, "300"))
+                .start();
+        template = us.template();
+    }
+
+    @AfterEach
+    void destroyTenants() {
+        us.names().forEach(us.host::destroy);
+    }
+
+    @AfterAll
+    static void stop() {
+        us.close();
+    }
+
+    @Test
+    void aTenantThatCannotOpenIsReportedHarmsNoOtherAndOpensOnceItIsMended() throws IOException {
+        us.foundAlone("assen", template);
+        us.foundAlone("breda", template);
+        long height = us.write("assen");
+        Path genesis = us.directoryOf("breda").resolve("genesis.json");
+        String own = Files.readString(genesis);
+        Files.writeString(genesis, Files.readString(us.directoryOf("assen").resolve("genesis.json")));
+
+        us.restart();
+
+        assertThat(us.write("assen")).isGreaterThan(height);
+        assertThat(us.host.tenant("breda").orElseThrow().describe()).contains("is not the genesis of");
+        assertThat(us.host.metrics())
+                .anyMatch(series -> series.family().equals("tallystick_tenants_troubled") && series.value() == 1);
+        Files.writeString(genesis, own);
+        us.write("breda");
+    }
+
+    @Test
+    void aTenantsSettingsLieOverTheHostsAndWrongOnesChangeNothing() {
+        us.host.found("cuijk", template, List.of("us"), Map.of("quota-mb", "500"));
+        NodeSettings own = us.host.settings("cuijk").orElseThrow();
+        assertThat(own.text(Setting.QUOTA_MB)).isEqualTo("500");
+        assertThat(own.text(Setting.KEEP_BLOCKS)).isEqualTo("300");
+        assertThat(own.identity()).as("unlocked once").isSameAs(us.settings.identity());
+        assertThat(own.account()).isSameAs(us.settings.account());
+
+        assertThatThrownBy(() -> us.host.configure("cuijk", Map.of("keys", "other.p12")))
+                .hasMessageContaining("the host sets it for all its tenants");
+        assertThatThrownBy(() -> us.host.configure("cuijk", Map.of("peers", "nowhere")))
+                .hasMessageContaining("change cuijk's setting peers");
+        assertThatThrownBy(() -> us.host.configure("cuijk", Map.of("quota", "1")))
+                .hasMessageContaining("write quota-mb");
+        assertThat(us.host.settings("cuijk")).containsSame(own);
+
+        us.host.configure("cuijk", Map.of("keep-blocks", "0"));
+        assertThat(us.host.settings("cuijk").orElseThrow().text(Setting.KEEP_BLOCKS))
+                .isEqualTo("0");
+    }
+
+    @Test
+    void oneLedgerIsOneTenantAndFoundingMayBeRepeated() {
+        Hash id = us.foundAlone("delft", template);
+        Ledger ledger = us.running("delft");
+
+        assertThat(us.foundAlone("delft", template)).isEqualTo(id);
+        assertThat(us.host.ledger("delft")).containsSame(ledger);
+        assertThatThrownBy(() -> us.host.add("twin", ledger.genesis(), Map.of()))
+                .hasMessageContaining("has this ledger already, as delft");
+        assertThatThrownBy(() -> us.host.add("delft", template.genesis("other", List.of("us")), Map.of()))
+                .hasMessageContaining("another ledger with the name delft");
+        assertThatThrownBy(() -> us.host.suspend("../delft")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NodeHost.builder(us.settings).open()).hasMessageContaining("another host runs in");
+        assertThat(us.names()).containsExactly("delft");
+    }
+
+    @Test
+    void aBackupIsRestoredAndABadOneChangesNothing() throws IOException {
+        us.foundAlone("ede", template);
+        long saved = us.write("ede");
+        Path backup = directory.resolve("ede.backup");
+        us.running("ede").operations().backup(backup).join();
+        long later = us.write("ede");
+
+        Path junk = Files.writeString(directory.resolve("junk"), "no backup");
+        assertThatThrownBy(() -> us.host.restore("ede", junk)).hasMessageContaining("not a ledger backup");
+        assertThat(us.running("ede").head().height()).isEqualTo(later);
+
+        us.host.restore("ede", backup);
+        assertThat(us.running("ede").head().height()).isEqualTo(saved);
+        assertThat(us.write("ede")).isGreaterThan(saved);
+    }
+
+    @Test
+    void aDestroyedLedgerIsNeverFoundedAgainAlsoAfterAKillInTheMiddle() throws IOException {
+        us.foundAlone("goes", template);
+        Path vault = Files.writeString(us.directoryOf("goes").resolve("vault"), "root key");
+        Path sameBlocks = Files.createLink(directory.resolve("what the disk keeps"), vault);
+        us.killedWith("goes", record -> record.in(Stage.DESTROYING));
+
+        us.start();
+
+        assertThat(us.directoryOf("goes")).doesNotExist();
+        assertThat(Files.readAllBytes(sameBlocks)).containsOnly(0);
+        assertThatThrownBy(() -> us.foundAlone("goes", template)).hasMessageContaining("could contradict them");
+        us.host.add("goes", template.genesis("another-ledger", List.of("us")), Map.of());
+    }
+
+    @Test
+    void aKillBeforeTheRecordLeavesNoTenantAndOneAfterItLeavesAWholeOne() throws IOException {
+        Hash id = us.foundAlone("hoorn", template);
+        us.host.suspend("hoorn");
+        us.host.close();
+        Path drafts = us.settings.file("drafts");
+        Files.move(us.directoryOf("hoorn"), drafts.resolve("hoorn." + id.toHex()));
+        Files.createDirectories(drafts.resolve("half." + Hash.ZERO.toHex()).resolve("store"));
+
+        us.start();
+
+        assertThat(drafts).isEmptyDirectory();
+        assertThat(us.host.tenants()).extracting(NodeHost.Tenant::state).containsExactly(State.SUSPENDED);
+        us.host.resume("hoorn");
+        us.write("hoorn");
+    }
+
+    @Test
+    void aDirectoryWithoutARecordIsLeftAloneUntilItIsAdded() throws IOException {
+        Hash id = us.foundAlone("lisse", template);
+        long height = us.write("lisse");
+        us.host.close();
+        FileTrees.delete(us.settings.file("register").resolve(id.toHex() + ".json"));
+
+        us.start();
+
+        assertThat(us.host.tenants()).isEmpty();
+        assertThat(us.host.warnings()).singleElement().asString().contains("lisse is no tenant");
+        us.foundAlone("lisse", template);
+        assertThat(us.running("lisse").head().height()).isEqualTo(height);
+    }
+}
