@@ -7,6 +7,7 @@
 module org.tallystick.core {
     requires com.google.protobuf;
     requires java.logging;
+    requires java.management;
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;
     requires org.bouncycastle.util;

@@ -22,6 +22,7 @@ import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
+import org.tallystick.internal.node.HostResources;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.runtime.OwnThread;
@@ -58,10 +59,7 @@ public final class LedgerBuilder {
     private final Set<Hash> acceptedCode = new HashSet<>();
     private boolean acceptsDecidedCode;
     private Optional<AccountId> governor = Optional.empty();
-
-    @SuppressWarnings("UnusedVariable")
     private Optional<LedgerHost> host = Optional.empty();
-
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -297,7 +295,7 @@ public final class LedgerBuilder {
     /**
      * Adds a listener for {@link Ledger#health()}. It is called after the node was opened, and within a second of each change,
      * until the node is closed. Its calls come one after another; a slow listener misses intermediate changes, and delays no
-     * other listener.
+     * other listener. On an idle tenant of a {@link LedgerHost}, a change of a service's warnings takes up to 20 seconds.
      */
     public LedgerBuilder onHealthChange(Consumer<Health> listener) {
         onHealthChange.add(Objects.requireNonNull(listener, "listener"));
@@ -349,26 +347,27 @@ public final class LedgerBuilder {
 
         List<LedgerService> allServices = new ArrayList<>(services);
         keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_PAUSE)));
-        Ledger ledger = HostEnvironment.open(() -> OwnThread.call(
-                "open",
-                () -> NodeSupervisor.open(
-                        NodeConfig.production(
-                                genesis,
-                                identity,
-                                furtherKeys,
-                                storage,
-                                transport,
-                                engine,
-                                new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode),
-                                signatures,
-                                syncLimits.with(checkpoint),
-                                clock),
-                        retention,
-                        List.copyOf(onStoreDamage),
-                        onHealthChange,
-                        allServices,
-                        attachments.map(Supplier::get),
-                        true)));
+        HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
+        Function<NodeConfig.RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
+                NodeConfig.production(
+                        genesis,
+                        identity,
+                        furtherKeys,
+                        storage,
+                        transport,
+                        engine,
+                        new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode, shared::load),
+                        signatures,
+                        syncLimits.with(checkpoint),
+                        shared,
+                        runtimes),
+                retention,
+                List.copyOf(onStoreDamage),
+                onHealthChange,
+                allServices,
+                attachments.map(Supplier::get),
+                true);
+        Ledger ledger = HostEnvironment.open(() -> OwnThread.call("open", () -> shared.open(clock, opener)));
         recoveries.forEach(ledger.governance()::acceptRecovery);
         return ledger;
     }

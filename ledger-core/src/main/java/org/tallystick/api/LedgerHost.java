@@ -1,25 +1,39 @@
 package org.tallystick.api;
 
 import java.util.Objects;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.lifecycle.HostEnvironment;
+import org.tallystick.internal.node.HostResources;
+import org.tallystick.internal.runtime.HostBudget;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * One budget of threads and memory for the ledgers of a process, its <i>tenants</i>. Give it to each with
  * {@link LedgerBuilder#host}. A ledger that is given none has a host of its own. Safe for use by several threads.
+ *
+ * <ul>
+ *   <li>A tenant borrows threads while it has work. One whose disk hangs or whose callbacks block gets a bounded part of them.
+ *   <li>While tenants compete for processors, each gets an equal share of their time. What the others leave, one may use.
+ *   <li>The memory is divided equally among the tenants that are not idle. A tenant is idle after five seconds without a
+ *       transaction, a block or news from a peer. It then empties its caches, and does periodic work only every 10 to 20 seconds.
+ * </ul>
+ *
+ * <p>A thread serves one tenant after another. So callbacks must remove the thread-local values that they set, as in any pool.
  */
 public final class LedgerHost implements AutoCloseable {
     private final Limits limits;
+    private final HostResources resources;
 
     private LedgerHost(Limits limits) {
         this.limits = limits;
+        this.resources = HostResources.of(HostEnvironment.explaining(
+                () -> HostBudget.shared(limits.processors(), limits.threads(), limits.memoryBytes())));
     }
 
     /**
      * What the tenants of a host may use together.
      *
-     * @param processors how many tasks compute at a time while tenants compete; 1 to 1,024
-     * @param threads the most threads, with those that wait for a disk or for the application; 64 to 32,768
+     * @param processors how many the tenants divide, and how many signature checks one runs at a time; 1 to 1,024
+     * @param threads the most threads, with those that wait for a disk or for the application, and beside one timer; 64 to 32,768
      * @param memoryBytes the heap for pending transactions and caches; at least 16 MiB
      */
     public record Limits(int processors, int threads, long memoryBytes) {
@@ -72,7 +86,11 @@ public final class LedgerHost implements AutoCloseable {
         return of(Limits.defaults());
     }
 
-    /** A host with these limits. No thread starts yet. */
+    /**
+     * A host with these limits. No thread starts yet.
+     *
+     * @throws org.tallystick.model.LedgerException when the Java runtime cannot measure the processor time of a thread
+     */
     public static LedgerHost of(Limits limits) {
         return new LedgerHost(Objects.requireNonNull(limits, "limits"));
     }
@@ -87,12 +105,19 @@ public final class LedgerHost implements AutoCloseable {
      * tenant's. The caller closes it. What a task throws is logged.
      *
      * @param name the first part of its threads' names
+     * @throws org.tallystick.model.LedgerException when the host is closed
      */
     public NodeRuntime newRuntime(String name) {
-        return new SystemRuntime(name, (thread, thrown) -> {});
+        return resources.newRuntime(Objects.requireNonNull(name, "name"));
     }
 
-    /** Closes the ledgers that are still open, and returns when the threads are gone. Idempotent. */
+    HostResources resources() {
+        return resources;
+    }
+
+    /** Closes the ledgers and runtimes that are still open, and returns when all threads are gone but those that block. Idempotent. */
     @Override
-    public void close() {}
+    public void close() {
+        resources.close();
+    }
 }

@@ -117,7 +117,7 @@ public final class AnchorService implements LedgerService {
                 .toList();
         List<ServiceTask> tasks = new ArrayList<>(List.of(new AnchorSchedule(ledger, signer, interval)));
         tasks.addAll(ofWitnesses);
-        ServiceThreads threads = new ServiceThreads("anchor", tasks, poll);
+        ServiceThreads threads = new ServiceThreads(node.operations()::newRuntime, "anchor", tasks, poll);
         started = Optional.of(new Started(ledger, tasks, ofWitnesses, threads));
         threads.start();
     }

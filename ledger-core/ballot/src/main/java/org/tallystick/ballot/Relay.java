@@ -25,7 +25,6 @@ import org.tallystick.contracts.poll.PollRecords.AllPolls;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.internal.http.BoundedHttp;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -113,7 +112,7 @@ public final class Relay implements LedgerService {
         }
         AccountClient sender = account.apply(ledger);
         NodeRuntime threads =
-                new SystemRuntime("tallystick-" + ledger.nodeId().shortHex() + "-relay", (thread, thrown) -> {});
+                ledger.operations().newRuntime("tallystick-" + ledger.nodeId().shortHex() + "-relay");
         BallotIntake intake = new BallotIntake(
                 ledger.state()::queryHere,
                 ledger::now,

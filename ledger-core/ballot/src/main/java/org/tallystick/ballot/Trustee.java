@@ -67,7 +67,7 @@ public final class Trustee implements LedgerService {
             throw new IllegalStateException("a trustee serves one node, once");
         }
         TrusteeRound round = new TrusteeRound(new NodeTrusteeLedger(node, account.apply(node)), seeds);
-        ServiceThreads thread = new ServiceThreads("trustee", List.of(round), pause);
+        ServiceThreads thread = new ServiceThreads(node.operations()::newRuntime, "trustee", List.of(round), pause);
         running = Optional.of(new Running(node, round, thread));
         thread.start();
     }

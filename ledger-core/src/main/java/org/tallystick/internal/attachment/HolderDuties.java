@@ -15,6 +15,12 @@ final class HolderDuties {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
+    /** On an idle ledger. Well below the term of the lease, which a transaction would have to renew. */
+    private static final Duration IDLE_HEARTBEAT = Duration.ofSeconds(2);
+
+    /** Of the heartbeats on an idle ledger, one in this many wakes the duties. */
+    private static final int IDLE_BEATS_A_ROUND = 10;
+
     /** Orders within this time share one replacement of the root key, and one confirmation. */
     private static final Duration ERASURE_PAUSE = Duration.ofMillis(200);
 
@@ -30,6 +36,7 @@ final class HolderDuties {
     private final RecurringTask confirming;
     private final RecurringTask fetching;
     private final List<RecurringTask> tasks;
+    private int idleBeats; // on the timer
 
     HolderDuties(HolderParts parts, HolderOptions options, AttachmentCopier copier, UnnamedDeposits unnamed) {
         this.parts = parts;
@@ -59,11 +66,20 @@ final class HolderDuties {
     }
 
     private void heartbeat() {
-        parts.runtime().schedule(HEARTBEAT, this::heartbeat);
-        parts.lease().isCurrent(); // notices absences
+        boolean isIdle = parts.runtime().isIdle();
+        parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
+        boolean isCurrent = parts.lease().isCurrent(); // notices absences
+        boolean hasNothingToDo = isIdle && (isCurrent || isUninvited()) && missingHere() == 0 && openOrders() == 0;
+        if (hasNothingToDo && ++idleBeats % IDLE_BEATS_A_ROUND != 0) {
+            return;
+        }
         long registrations = parts.register().lastDuties().totals().entries();
         parts.limiter().observe(parts.link().finalTransactions() - registrations);
         tasks.forEach(RecurringTask::wake);
+    }
+
+    private boolean isUninvited() {
+        return parts.register().lastDuties().confirmed().isEmpty();
     }
 
     /** The node has new final blocks. Never blocks. */

@@ -39,6 +39,10 @@ final class HolderRuntime {
         return runtime.nanoTime();
     }
 
+    boolean isIdle() {
+        return runtime.isIdle();
+    }
+
     RandomGenerator random() {
         return runtime.random();
     }

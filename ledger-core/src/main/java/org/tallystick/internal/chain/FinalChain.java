@@ -138,6 +138,13 @@ public final class FinalChain {
         }
     }
 
+    /** Limits each of the two caches of the state to some bytes, within their usual bounds. Returns what both hold now. */
+    public long limitCaches(long maxBytes) {
+        StateCache values = cache;
+        values.limit(Math.min(maxBytes, cachedStateBytes()));
+        return values.bytes() + head.tree().limitCache(Math.min(maxBytes, BucketTrie.DEFAULT_CACHE_BYTES));
+    }
+
     private static long cachedStateBytes() {
         long share = Runtime.getRuntime().maxMemory() / 16;
         return Math.max(MIN_CACHED_STATE_BYTES, Math.min(MAX_CACHED_STATE_BYTES, share));

@@ -32,8 +32,9 @@ final class StateCache implements StateReads {
     private static final byte USED = 2;
 
     private final StoreReader store;
-    private final long bound;
-    private final HashIndex index; // all guarded by this
+    private final int salt;
+    private long bound; // all guarded by this
+    private HashIndex index;
     private Bytes[] values = new Bytes[MIN_SIZE]; // by place; null for none
     private byte[] states = new byte[MIN_SIZE]; // by place
     private int[] free = new int[MIN_SIZE]; // places that were released
@@ -47,6 +48,7 @@ final class StateCache implements StateReads {
     /** Keeps at most {@code bound} bytes; the salt is that of {@link HashIndex}. */
     StateCache(StoreReader store, long bound, int salt) {
         this.store = store;
+        this.salt = salt;
         this.bound = bound;
         this.index = new HashIndex(MIN_SIZE, salt);
     }
@@ -131,6 +133,24 @@ final class StateCache implements StateReads {
 
     private static int cost(Bytes value) {
         return ENTRY + (value == null ? 0 : VALUE + value.size());
+    }
+
+    /** Changes the bound. Arrays that are far too large for it are given up, with all that they hold. */
+    synchronized void limit(long maxBytes) {
+        bound = maxBytes;
+        if (index.room() > MIN_SIZE && (long) index.room() * ENTRY > 2 * maxBytes) {
+            index = new HashIndex(MIN_SIZE, salt);
+            values = new Bytes[MIN_SIZE];
+            states = new byte[MIN_SIZE];
+            free = new int[MIN_SIZE];
+            places = 0;
+            freePlaces = 0;
+            hand = 0;
+            bytes = 0;
+        }
+        while (bytes > bound) {
+            turn();
+        }
     }
 
     synchronized long bytes() {

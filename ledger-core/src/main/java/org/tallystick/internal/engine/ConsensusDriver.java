@@ -75,6 +75,7 @@ public final class ConsensusDriver {
     }
 
     private void post(Supplier<EngineEvent> event, Runnable handled) {
+        runtime.markActive();
         waiting.incrementAndGet();
         thread.execute(() -> {
             waiting.decrementAndGet();
@@ -205,6 +206,7 @@ public final class ConsensusDriver {
         if (current != null && current == expected) {
             timerSerial.remove(timer);
             timers.remove(timer);
+            runtime.markActive();
             handle(new EngineEvent.TimerFired(timer));
         }
     }

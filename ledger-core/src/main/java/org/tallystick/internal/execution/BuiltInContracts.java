@@ -29,7 +29,7 @@ public final class BuiltInContracts {
     static final AccessContract ACCESS = new AccessContract();
     static final AccountsContract ACCOUNTS = new AccountsContract();
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
-    static final BatchContract BATCH = new BatchContract();
+    public static final BatchContract BATCH = new BatchContract();
     static final FeesContract FEES = new FeesContract();
     static final MembersContract MEMBERS = new MembersContract();
 
@@ -65,8 +65,18 @@ public final class BuiltInContracts {
         return ReleaseRules.isBuiltIn(id.name()) ? SCHEMAS.computeIfAbsent(id, BuiltInContracts::print) : Bytes.EMPTY;
     }
 
+    /** Those that a ledger can list, for their schemas only: they know no engine. */
+    public static List<RecordContract> forSchemas() {
+        return WithoutEngine.ALL;
+    }
+
+    /** Made when it is first needed. */
+    private static final class WithoutEngine {
+        static final List<RecordContract> ALL = with(new GovernanceContract());
+    }
+
     private static Bytes print(ContractId id) {
-        return with(new GovernanceContract()).stream()
+        return forSchemas().stream()
                 .filter(contract -> contract.id().equals(id))
                 .map(contract ->
                         Bytes.utf8(contract.codec().schema().withoutLabels().toJson()))

@@ -40,6 +40,11 @@ public final class HostEnvironment {
     /** Opens something; throws {@link LedgerException} when the environment lacks something. */
     public static <T> T open(Supplier<T> opening) {
         List.of(JdkProvider.values()).forEach(JdkProvider::get);
+        return explaining(opening);
+    }
+
+    /** The same for something that needs no cryptography. */
+    public static <T> T explaining(Supplier<T> opening) {
         try {
             return opening.get();
         } catch (RuntimeException | LinkageError e) {

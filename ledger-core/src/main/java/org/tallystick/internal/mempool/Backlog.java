@@ -8,8 +8,12 @@ import java.util.Map;
  * one that floods gets half, and the next always finds room. Safe for use by several threads.
  */
 final class Backlog {
+    /** Room for some batches of signatures, however short the host is of memory. */
+    private static final long MIN_MEMORY = 256 << 10;
+
     private final int maxCount;
     private final long maxBytes;
+    private long memory = Long.MAX_VALUE; // guarded by this
     private final Holdings all = new Holdings(null); // guarded by this
     private final Map<Object, Holdings> bySource = new HashMap<>(); // guarded by this
 
@@ -23,6 +27,8 @@ final class Backlog {
         Holdings own = bySource.containsKey(source) ? bySource.get(source) : new Holdings(all);
         if (own.count() >= maxCount - all.count() || own.bytes() >= maxBytes - all.bytes()) {
             return false;
+        } else if (own.heapBytes() >= memory - all.heapBytes()) {
+            return false;
         }
         own.hold(1, size);
         bySource.put(source, own);
@@ -35,6 +41,12 @@ final class Backlog {
         if (own.count() == 0) {
             bySource.remove(source);
         }
+    }
+
+    /** Also bounds the heap that the transactions take, in bytes. Returns what they take now. */
+    synchronized long limitMemory(long bytes) {
+        memory = Math.max(MIN_MEMORY, bytes);
+        return all.heapBytes();
     }
 
     synchronized int count() {

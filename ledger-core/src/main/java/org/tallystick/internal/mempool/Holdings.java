@@ -2,6 +2,9 @@ package org.tallystick.internal.mempool;
 
 /** Counts the transactions that the mempool holds of one party, and of all parties that it is part of. */
 final class Holdings {
+    /** What a transaction that waits takes of the heap beside its encoding: its decoded form, and its places in maps. */
+    static final int HEAP_OVERHEAD = 800;
+
     private final Holdings whole;
     private int count;
     private long bytes;
@@ -55,5 +58,10 @@ final class Holdings {
 
     long parkedBytes() {
         return bytes - readyBytes;
+    }
+
+    /** About what the transactions take of the heap. */
+    long heapBytes() {
+        return bytes() + (long) count() * HEAP_OVERHEAD;
     }
 }

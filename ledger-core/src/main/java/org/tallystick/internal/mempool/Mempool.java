@@ -481,4 +481,9 @@ public final class Mempool {
     public synchronized int size() {
         return byId.size();
     }
+
+    /** See {@link MempoolShares#limitMemory}. */
+    public synchronized long limitMemory(long bytes, int largest) {
+        return shares.limitMemory(bytes, largest);
+    }
 }

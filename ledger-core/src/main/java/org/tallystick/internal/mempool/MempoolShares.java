@@ -105,7 +105,8 @@ final class MempoolShares {
         Bill of(Payer payer, AccountId sender);
     }
 
-    private final Room room;
+    private final Room fullRoom;
+    private Room room; // less than that while the host is short of memory
     private final int maxPerSender;
     private final boolean hasMembers;
     private final Holdings ordinary = new Holdings(null);
@@ -117,7 +118,8 @@ final class MempoolShares {
     private long activeOtherUntil = Long.MIN_VALUE;
 
     MempoolShares(MempoolLimits limits, boolean hasMembers) {
-        this.room = new Room(limits.maxTransactions(), limits.maxBytes());
+        this.fullRoom = new Room(limits.maxTransactions(), limits.maxBytes());
+        this.room = fullRoom;
         this.maxPerSender = limits.maxPerSender();
         this.hasMembers = hasMembers;
     }
@@ -213,7 +215,7 @@ final class MempoolShares {
     private boolean hasRoom(Share share, int size, int organisations) {
         Holdings held = share.held();
         if (share.payer().isReserved()) {
-            return room.takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
+            return fullRoom.takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
         }
         return room.takes(ordinary, size)
                 && (held.count() == 0
@@ -270,6 +272,19 @@ final class MempoolShares {
         if (share.senders().isEmpty()) {
             shares.remove(share.payer());
         }
+    }
+
+    /**
+     * Fits the room of ordinary payers into some bytes of heap, half for the encodings and half for the rest. Nothing is evicted.
+     *
+     * @param largest the bytes of the largest transaction, for which there is always room
+     * @return what all transactions take now
+     */
+    long limitMemory(long bytes, int largest) {
+        room = new Room(
+                (int) Math.min(fullRoom.count(), Math.max(LoadShedder.FEW, bytes / 2 / Holdings.HEAP_OVERHEAD)),
+                Math.min(fullRoom.bytes(), Math.max(2L * largest, bytes / 2)));
+        return ordinary.heapBytes() + reserved.heapBytes();
     }
 
     int ready() {

@@ -193,6 +193,15 @@ public final class TransactionAdmission {
         return gate.isTooMuch((int) (ahead * waiting / pending));
     }
 
+    /** Bounds the heap for transactions that are not checked yet, in bytes. Returns what they take now. */
+    public long limitMemory(long bytes) {
+        return ofApplication.limitMemory(bytes / 2) + ofPeers.limitMemory(bytes / 2);
+    }
+
+    public TransactionValidator validator() {
+        return checks;
+    }
+
     public void becameFinal(int transactions) {
         gate.becameFinal(transactions);
     }

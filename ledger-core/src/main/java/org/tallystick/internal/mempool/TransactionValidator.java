@@ -175,4 +175,9 @@ public final class TransactionValidator {
     private static Optional<Rejection> reject(Reason reason, String message) {
         return Optional.of(new Rejection(reason, message));
     }
+
+    /** Forgets which signatures were found good. */
+    public void forgetVerified() {
+        verified.clear();
+    }
 }

@@ -14,13 +14,15 @@ final class VerifiedLeaves {
     private static final int MIN_SIZE = 64;
 
     private final int bound;
-    private final HashIndex index; // its places are a ring; guarded by this
+    private final int salt;
+    private HashIndex index; // its places are a ring; guarded by this
     private int size; // guarded by this
     private int oldest; // where the next goes, once the ring is full; guarded by this
 
     /** Keeps at most {@code bound}; the salt is that of {@link HashIndex}. */
     VerifiedLeaves(int bound, int salt) {
         this.bound = bound;
+        this.salt = salt;
         this.index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
     }
 
@@ -31,6 +33,15 @@ final class VerifiedLeaves {
     synchronized void add(Hash leaf) {
         if (!contains(leaf)) {
             index.put(nextPlace(), leaf);
+        }
+    }
+
+    /** Forgets all, and gives the memory back. */
+    synchronized void clear() {
+        if (size > 0) {
+            index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
+            size = 0;
+            oldest = 0;
         }
     }
 

@@ -65,16 +65,19 @@ record HealthMonitor(
     private static final long STUCK_NANOS = 1_000_000_000;
     private static final int BLOCKS_BEHIND = 8;
 
-    /** Called twice a second. Peers hear what has changed, and every second that a validator is there. */
-    void round() {
+    /**
+     * Called twice a second, and seldom while the ledger is idle. Peers hear what has changed, and every second that a validator
+     * is there. An idle one says so once, and is then silent.
+     */
+    void round(boolean isIdle) {
         long round = syncer.presence().nextRound();
         EngineStatus now = driver.status();
         blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
         followReleases();
-        byte[] status = status();
+        byte[] status = syncer.presence().status(chain.head(), self, votes(), isIdle);
         boolean validates =
                 chain.head().epochInfo().config().validators().indexOf(self).isPresent();
-        if (!Arrays.equals(told.getAndSet(status), status) || (validates && round % 2 == 0)) {
+        if (!Arrays.equals(told.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
     }
@@ -84,9 +87,16 @@ record HealthMonitor(
         releases.round(() -> health().isRunning());
     }
 
-    /** The status for peers. */
+    /** The status for a peer that has just connected. */
     byte[] status() {
-        return syncer.presence().status(chain.head(), self, votes());
+        return syncer.presence().status(chain.head(), self, votes(), /* isIdle= */ false);
+    }
+
+    /** Whether the node waits for a block, or for its disk. */
+    boolean isWaiting() {
+        return driver.status().waiting()
+                || isStuck()
+                || syncer.target() > chain.head().height();
     }
 
     private boolean votes() {

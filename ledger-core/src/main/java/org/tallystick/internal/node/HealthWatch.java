@@ -35,7 +35,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
             LOG.error("the health listener threw an exception", SafeText.thrown(e));
         }
         Health seen = now;
-        runtime.schedule(PACE, () -> callbacks.execute(() -> look(listener, seen)));
+        runtime.scheduleRoutine(PACE, () -> callbacks.execute(() -> look(listener, seen)));
     }
 
     /** See {@code Ledger.ready}; each caller gets a future of its own. */
@@ -54,7 +54,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
         } else if (now instanceof Health.Closed) {
             ready.completeExceptionally(new LedgerClosedException());
         } else if (!ready.isDone()) { // else the caller has cancelled it
-            pauses.after(PACE).thenRun(() -> settle(ready));
+            pauses.afterRoutine(PACE).thenRun(() -> settle(ready));
         }
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.internal.node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,6 @@ import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Evidence;
@@ -363,7 +363,9 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public Metrics metrics() {
-        return owner.meters().read(node(), this, owner.serviceMetrics());
+        List<Metrics.Series> series = new ArrayList<>(owner.serviceMetrics());
+        owner.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
+        return owner.meters().read(node(), this, List.copyOf(series));
     }
 
     @Override
@@ -404,7 +406,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public NodeRuntime newRuntime(String name, Duration drain) {
-        return new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, drain);
+        return owner.runtimes()
+                .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"));
     }
 
     @Override

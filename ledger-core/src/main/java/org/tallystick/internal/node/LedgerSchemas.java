@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.internal.chain.ChainView;
@@ -38,7 +37,7 @@ final class LedgerSchemas {
     private final Map<String, RecordContract> builtIn = new HashMap<>();
     /** Every ledger has this contract without listing it. */
     private final SchemaDecoder batch =
-            new SchemaDecoder(new BatchContract().codec().schema());
+            new SchemaDecoder(BuiltInContracts.BATCH.codec().schema());
 
     private volatile Reading last = reading(List.of(), Map.of());
 
@@ -55,7 +54,7 @@ final class LedgerSchemas {
     LedgerSchemas(Genesis genesis) {
         this.genesis = genesis;
         this.first = Versions.of(genesis);
-        BuiltInContracts.with(new GovernanceContract())
+        BuiltInContracts.forSchemas()
                 .forEach(contract -> builtIn.put(contract.id().name(), contract));
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.internal.node;
 
-import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,10 +10,10 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
@@ -69,8 +69,8 @@ public record NodeConfig(
             CodePolicy code,
             SignatureProvider signatures,
             SyncLimits syncLimits,
-            Clock clock) {
-        List<Contract<?>> all = List.copyOf(BuiltInContracts.of(genesis, engine));
+            HostResources host,
+            RuntimeFactory runtimes) {
         return new NodeConfig(
                 genesis,
                 identity.nodeKey(),
@@ -79,11 +79,11 @@ public record NodeConfig(
                 storage,
                 transport,
                 engine,
-                all,
-                signatures.verifier(),
+                host.builtInContracts(genesis, engine),
+                host.verifier(signatures),
                 MempoolLimits.DEFAULT,
                 syncLimits,
-                (name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN),
+                runtimes,
                 code);
     }
 
@@ -103,6 +103,20 @@ public record NodeConfig(
          * @param uncaught receives everything that a task throws
          */
         NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
+
+        /** The ledger's part of a host that it shares with other ledgers. */
+        default Optional<Tenant> tenant() {
+            return Optional.empty();
+        }
+
+        /** The ledger has been closed. Idempotent. */
+        default void release() {}
+
+        /** See {@code LedgerOperations.newRuntime}. */
+        default NodeRuntime forService(String name, Duration drain) {
+            return tenant().map(shared -> shared.serviceRuntime(name, drain))
+                    .orElseGet(() -> new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, drain));
+        }
     }
 
     /** Checks that the parts fit the genesis. */

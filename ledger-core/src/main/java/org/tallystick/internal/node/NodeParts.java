@@ -63,17 +63,27 @@ record NodeParts(
 
     /** Runs the periodic tasks, as long as the node is alive. */
     void takeCare() {
-        runtime.schedule(BETWEEN_CARE, () -> {
-            if (lifecycle.isAlive()) {
-                careNow();
-                takeCare();
-            } else {
-                peerNetwork.close(); // so that peers see that it is missing; the timer may wait, as nothing else is due
-            }
-        });
+        runtime.schedule(BETWEEN_CARE, this::careAndGoOn);
     }
 
-    private void careNow() {
+    private void careAndGoOn() {
+        if (!lifecycle.isAlive()) {
+            peerNetwork.close(); // so that peers see that it is missing; the timer may wait, as nothing else is due
+            return;
+        }
+        if (mempool.size() > 0 || !submissions.isEmpty() || health.isWaiting()) {
+            runtime.markActive();
+        }
+        boolean isIdle = runtime.isIdle(); // once: the rounds pause only after peers have heard that they do
+        careNow(isIdle);
+        if (isIdle) {
+            runtime.scheduleRoutine(BETWEEN_CARE, this::careAndGoOn);
+        } else {
+            takeCare();
+        }
+    }
+
+    private void careNow(boolean isIdle) {
         long now = clock.now();
         if (!mempool.dropExpired(now).isEmpty()) {
             admission.tellWork();
@@ -81,7 +91,7 @@ record NodeParts(
         if (!submissions.isEmpty()) {
             submissions.expire(now);
         }
-        health.round();
+        health.round(isIdle);
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         if (mempool.size() == 0) {
             admission.remind(List.of()); // nearly always so, and then not worth a look at who validates

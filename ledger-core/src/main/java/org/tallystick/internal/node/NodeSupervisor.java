@@ -32,6 +32,7 @@ import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
 import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -70,7 +71,6 @@ public final class NodeSupervisor {
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
     private final Object closing = new Object();
-    private CompletableFuture<Void> told = CompletableFuture.completedFuture(null); // guarded by the known damage
     private volatile NodeParts node;
     private final EarlyRequests attachmentRequests = new EarlyRequests();
     private volatile Optional<AttachmentService> attachments = Optional.empty();
@@ -103,19 +103,8 @@ public final class NodeSupervisor {
         this.callbacks = runtime.callbacks("callbacks");
         this.pauses = new CallbackDispatcher(callbacks);
         this.subscriptions = new BlockSubscriptions(this, runtime);
-        this.knownDamage =
-                new StoreDamageTracker(now -> told = told.thenRunAsync(() -> tell(onStoreDamage, now), callbacks));
+        this.knownDamage = new StoreDamageTracker(new DamageListeners(onStoreDamage, callbacks));
         this.watch = new HealthWatch(runtime, callbacks, pauses(), this::health);
-    }
-
-    private static void tell(List<Consumer<StoreDamage>> listeners, StoreDamage damage) {
-        for (Consumer<StoreDamage> listener : listeners) {
-            try {
-                listener.accept(damage);
-            } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-                LOG.error("the store damage listener threw an exception", e);
-            }
-        }
     }
 
     /**
@@ -142,6 +131,7 @@ public final class NodeSupervisor {
             owner.node = owner.openNode();
             owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
             onHealthChange.forEach(owner.watch::tell);
+            config.runtime().tenant().ifPresent(owner::fitMemory);
         } catch (RuntimeException | Error e) {
             owner.closed = true;
             owner.runtime.close();
@@ -159,6 +149,10 @@ public final class NodeSupervisor {
             owner.close();
             throw e;
         }
+    }
+
+    private void fitMemory(Tenant tenant) {
+        new TenantMemory(tenant, runtime, this::node, recent).keepFitting();
     }
 
     /** They start last and close first, so the projection is there for as long as they confirm erasures. */
@@ -182,6 +176,7 @@ public final class NodeSupervisor {
 
     /** The node has new final blocks, or is a new node. Never blocks. */
     void onFinalBlocks() {
+        runtime.markActive();
         subscriptions.wake();
         attachments.ifPresent(AttachmentService::onFinalBlocks);
     }
@@ -204,6 +199,7 @@ public final class NodeSupervisor {
 
     /** The node has stopped; on any of its threads. */
     void failed(Failure failure) {
+        runtime.markActive();
         Optional<Trouble> passing = Trouble.of(failure);
         if (passing.isPresent()) {
             trouble = passing.get();
@@ -410,6 +406,10 @@ public final class NodeSupervisor {
                 || (revives && node.lifecycle().failure().flatMap(Trouble::of).isPresent());
     }
 
+    NodeConfig.RuntimeFactory runtimes() {
+        return config.runtime();
+    }
+
     NodeCode code() {
         return code;
     }
@@ -456,6 +456,7 @@ public final class NodeSupervisor {
             closeNode();
         } finally {
             runtime.close();
+            config.runtime().release();
         }
     }
 

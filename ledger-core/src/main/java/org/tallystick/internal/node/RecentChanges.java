@@ -20,6 +20,7 @@ final class RecentChanges {
     private final NavigableMap<Long, BlockChanges> blocks = new TreeMap<>();
     private long last;
     private long bytes;
+    private long bound = MAX_BYTES;
 
     RecentChanges(boolean wanted) {
         this.wanted = wanted;
@@ -46,8 +47,17 @@ final class RecentChanges {
         }
     }
 
+    /** Keeps at most this many bytes beside the last block, and never more than the usual bound. Returns what it keeps now. */
+    synchronized long limit(long maxBytes) {
+        bound = Math.min(MAX_BYTES, maxBytes);
+        while (bytes > bound && blocks.size() > 1) {
+            bytes -= size(blocks.pollFirstEntry().getValue());
+        }
+        return bytes;
+    }
+
     private void keep(BlockChanges changes) {
-        while (bytes > MAX_BYTES) {
+        while (bytes > bound) {
             bytes -= size(blocks.pollFirstEntry().getValue());
         }
         blocks.put(changes.block().height(), changes);

@@ -56,7 +56,7 @@ public final class PollingKeeper implements Keeper {
 
     /** Of random length, so that the keepers of several nodes seldom make the same call. */
     private void pause() {
-        pauses.after(Duration.ofMillis(
+        pauses.afterRoutine(Duration.ofMillis(
                         everyMillis / 2 + pauses.runtime().random().nextLong(everyMillis)))
                 .thenCompose(open -> {
                     if (!open) {

@@ -10,6 +10,17 @@ public record RetryDelays(NodeRuntime runtime, CallbackDispatcher answers) {
     public CompletableFuture<Boolean> after(Duration delay) {
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         runtime.schedule(delay, () -> pause.complete(true));
+        return untilClosed(pause);
+    }
+
+    /** The same between two rounds of a periodic task, which takes longer while the ledger is idle. */
+    public CompletableFuture<Boolean> afterRoutine(Duration delay) {
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        runtime.scheduleRoutine(delay, () -> pause.complete(true));
+        return untilClosed(pause);
+    }
+
+    private CompletableFuture<Boolean> untilClosed(CompletableFuture<Boolean> pause) {
         return answers.give(pause, (answer, reason) -> answer.complete(false));
     }
 }

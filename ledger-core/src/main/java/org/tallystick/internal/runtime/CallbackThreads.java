@@ -2,21 +2,18 @@ package org.tallystick.internal.runtime;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
+import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.internal.runtime.TaskQueue.Seat;
 
 /**
- * Runs tasks that may block for ever, as code of the application may. One thread, the leader, takes all tasks from the
- * queue. When two looks find it at the same task while others wait, a new thread takes its place, and it ends with that
- * task. So each task that blocks costs a thread of its own, and tasks that do not block never change threads.
+ * Runs tasks that may block for ever, as code of the application may. One thread takes all tasks from the queue. When two looks
+ * find it at the same task while others wait, another thread takes its place. So each task that blocks costs a thread of its
+ * own, and tasks that do not block run one after another.
  */
 final class CallbackThreads implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThreads.class);
@@ -31,150 +28,133 @@ final class CallbackThreads implements Executor {
     /** Of more tasks than this that block at the same time, the log has no trace. */
     private static final int MAX_WARNINGS = 10;
 
-    /** How long a close waits for threads that are about to end. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(100);
+    /** How long a close waits for tasks that are about to end. */
+    private static final long LAST_WAIT_NANOS = 100_000_000;
 
-    private final NodeRuntime runtime;
+    /** A task computes, and is not blocked, for {@link #COMPUTING_NANOS} after it has used this much time between two looks. */
+    private static final long PROGRESS_NANOS = 200_000;
+
+    private static final long COMPUTING_NANOS = 1_000_000_000L;
+
+    private final Tenant tenant;
+    private final TaskQueue queue;
     private final int maxThreads;
-    private final Consumer<Runnable> runner;
-    private final Function<Runnable, Thread> factory;
-    private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
-    private final List<Worker> workers = new ArrayList<>(); // guarded by this; some may have ended
-    private volatile Worker leader; // written under this
+    private Map<Seat, Sighting> sightings = Map.of(); // guarded by this
     private volatile boolean watched; // written under this
-    private volatile boolean stopped;
     private long pause; // guarded by this; between two looks, in milliseconds
     private boolean full; // guarded by this
 
-    /**
-     * @param runtime gives time
-     * @param maxThreads when this many tasks block, those behind them wait until one returns
-     * @param runner runs a task and throws nothing
-     * @param factory makes a thread, which it does not start
-     */
-    CallbackThreads(
-            NodeRuntime runtime, int maxThreads, Consumer<Runnable> runner, Function<Runnable, Thread> factory) {
-        this.runtime = runtime;
+    /** @param maxThreads when this many tasks block, those behind them wait until one returns */
+    CallbackThreads(Tenant tenant, TaskQueue queue, int maxThreads) {
+        this.tenant = tenant;
+        this.queue = queue;
         this.maxThreads = maxThreads;
-        this.runner = runner;
-        this.factory = factory;
     }
 
-    private final class Worker implements Runnable {
-        private final Thread thread = factory.apply(this);
-        private volatile Runnable task; // null between two
-        private Runnable seen; // guarded by the group, as the rest
-        private long since;
-        private boolean told;
+    /** A task that a look has found running. */
+    private static final class Sighting {
+        final Runnable task;
+        final long since;
+        long computesUntil;
+        boolean told;
 
-        @Override
-        public void run() {
-            for (Runnable next = take(); next != null; next = leader == this || stopped ? take() : null) {
-                task = next;
-                runner.accept(next);
-                task = null;
-            }
-            retire(this);
-        }
-
-        /** The next task; null when there is none and none is to come. */
-        private Runnable take() {
-            while (true) {
-                try {
-                    return stopped ? queue.poll() : queue.take();
-                } catch (InterruptedException e) {
-                    LOG.debug("the application has interrupted a thread that it does not own", e);
-                }
-            }
+        Sighting(Runnable task, long since) {
+            this.task = task;
+            this.since = since;
+            this.computesUntil = since;
         }
     }
 
     @Override
     public void execute(Runnable task) {
-        queue.add(Objects.requireNonNull(task, "task"));
-        if (!watched || stopped) {
+        queue.execute(task);
+        if (!watched) {
             watch();
         }
     }
 
     private synchronized void watch() {
-        if (leader == null) {
-            lead();
-        }
         if (!watched) {
             watched = true;
-            pause = FIRST_LOOK_MS;
-            runtime.schedule(Duration.ofMillis(pause), this::look);
+            lookAfter(FIRST_LOOK_MS);
         }
     }
 
-    private synchronized void lead() {
-        leader = new Worker();
-        workers.add(leader);
-        leader.thread.start();
+    private void lookAfter(long millis) {
+        pause = millis;
+        var unused = tenant.threads().schedule(Duration.ofMillis(millis), this::lookAndGoOn);
     }
 
-    private synchronized void retire(Worker worker) {
-        if (leader == worker) {
-            leader = null;
-            if (!queue.isEmpty()) {
-                lead();
+    private synchronized void lookAndGoOn() {
+        boolean replaced = false;
+        try {
+            replaced = look();
+        } finally {
+            watched = !sightings.isEmpty() || pause < LONGEST_LOOK_MS; // else the next task restarts it
+            watched |= queue.isInUse(); // by one that came before it could see that
+            if (watched) {
+                lookAfter(replaced ? SHORTEST_LOOK_MS : Math.min(2 * pause, LONGEST_LOOK_MS));
             }
         }
     }
 
-    /**
-     * Sees to it that tasks do not wait behind one that blocks; as long as there are any.
-     *
-     * @return whether they have to wait, as too many block
-     */
+    /** Sees to it that tasks do not wait behind one that blocks; returns whether it has replaced a thread for that. */
     private synchronized boolean look() {
-        boolean busy = false;
-        boolean blocked = false; // the leader, while others wait
-        long now = runtime.nanoTime();
-        workers.removeIf(worker -> !worker.thread.isAlive());
-        for (Worker worker : workers) {
-            Runnable task = worker.task;
-            busy |= task != null;
-            if (task == null || task != worker.seen) {
-                worker.seen = task;
-                worker.since = now;
-                worker.told = false;
-            } else {
-                blocked |= worker == leader && !queue.isEmpty();
+        long now = SystemRuntime.now();
+        Map<Seat, Sighting> found = new HashMap<>();
+        Seat blocked = null; // while others wait
+        for (Seat seat : queue.seats()) {
+            Runnable task = seat.task();
+            Sighting before = sightings.get(seat);
+            if (task != null && before != null && before.task == task) {
+                found.put(seat, before);
+                blocked = queue.holdsUp(seat) ? seat : blocked;
+                if (seat.meter.sample() >= PROGRESS_NANOS && seat.thread.getState() == Thread.State.RUNNABLE) {
+                    before.computesUntil = now + COMPUTING_NANOS;
+                }
+            } else if (task != null) {
+                found.put(seat, new Sighting(task, now));
+                seat.meter.sample();
             }
         }
-        boolean wasFull = full;
-        full = blocked && workers.size() >= maxThreads;
-        if (full && !wasFull) {
-            LOG.error("{} application callbacks are blocked; all others wait until one returns", maxThreads);
-        } else if (blocked && !full) {
-            lead();
-        }
+        sightings = found;
         warn(now, WARN_NANOS);
-        watched = busy || pause < LONGEST_LOOK_MS; // else the next task restarts it
-        watched |= !queue.isEmpty(); // one that came before it could see that
-        pause = blocked && !full ? SHORTEST_LOOK_MS : Math.min(2 * pause, LONGEST_LOOK_MS);
-        if (watched) {
-            runtime.schedule(Duration.ofMillis(pause), this::look);
+        boolean wasFull = full;
+        boolean isHeldBack = blocked != null && computesEnough(now);
+        full = blocked != null && (isHeldBack || found.size() >= maxThreads || !queue.writeOff(blocked));
+        if (full && !wasFull && !isHeldBack) {
+            LOG.error("{} application callbacks are blocked; all others wait until one returns", found.size());
         }
-        return full;
+        return blocked != null && !full;
+    }
+
+    /** Further threads for tasks that compute, such as long queries, would only take processors from other tenants. */
+    private boolean computesEnough(long now) {
+        long computing = sightings.values().stream()
+                .filter(sighting -> sighting.computesUntil - now > 0)
+                .count();
+        return computing >= Math.max(2, tenant.processors());
     }
 
     private synchronized void warn(long now, long patience) {
-        long told = workers.stream().filter(worker -> worker.told).count();
-        for (Worker worker : workers) {
-            if (worker.seen != null && !worker.told && now - worker.since >= patience && told < MAX_WARNINGS) {
-                told++;
-                worker.told = true;
-                Exception where = new Exception("blocked here");
-                where.setStackTrace(worker.thread.getStackTrace());
-                LOG.warn(
-                        "a callback of the application has not returned for {} ms, on thread {}",
-                        (now - worker.since) / 1_000_000,
-                        worker.thread.getName(),
-                        where);
+        List<Seat> overdue = new ArrayList<>();
+        sightings.forEach((seat, sighting) -> {
+            if (!sighting.told && now - sighting.since >= patience) {
+                overdue.add(seat);
             }
+        });
+        long told =
+                sightings.values().stream().filter(sighting -> sighting.told).count();
+        for (Seat seat : overdue.subList(0, (int) Math.min(overdue.size(), MAX_WARNINGS - told))) {
+            Sighting sighting = sightings.get(seat);
+            sighting.told = true;
+            Exception where = new Exception("blocked here");
+            where.setStackTrace(seat.thread.getStackTrace());
+            LOG.warn(
+                    "a callback of the application has not returned for {} ms, on thread {}",
+                    (now - sighting.since) / 1_000_000,
+                    seat.thread.getName(),
+                    where);
         }
     }
 
@@ -183,55 +163,45 @@ final class CallbackThreads implements Executor {
      * for one that blocks. Idempotent; a task may call it.
      */
     void close() {
-        stopped = true;
+        queue.stop();
         boolean hopeless = false;
-        while (!hopeless && (wakeIdle() || !queue.isEmpty())) {
-            if (!queue.isEmpty()) {
-                watch();
-            }
-            joinOthers(Duration.ofMillis(SHORTEST_LOOK_MS));
-            hopeless = look() && !queueShrinks();
+        while (!hopeless && (queue.waiting() > 0 || hasThreadBetweenTasks())) {
+            pauseBriefly();
+            hopeless = isStuck() && !queueShrinks();
         }
-        if (!joinOthers(REQUEST_TIMEOUT)) {
+        if (!queue.awaitEnd(SystemRuntime.now() + LAST_WAIT_NANOS)) {
             look();
-            warn(runtime.nanoTime(), 0);
+            warn(SystemRuntime.now(), 0);
         }
+    }
+
+    private boolean hasThreadBetweenTasks() {
+        return queue.seats().stream().anyMatch(seat -> seat.task() == null);
+    }
+
+    private synchronized boolean isStuck() {
+        look();
+        return full || queue.isStarved();
     }
 
     /** Tells tasks that block from those that are slow, or that the machine has paused. One look cannot. */
     private boolean queueShrinks() {
-        int waiting = queue.size();
-        long end = runtime.nanoTime() + STALL_NANOS;
-        while (waiting > 0 && queue.size() >= waiting) {
-            if (runtime.nanoTime() - end >= 0) {
+        int waiting = queue.waiting();
+        long end = SystemRuntime.now() + STALL_NANOS;
+        while (waiting > 0 && queue.waiting() >= waiting) {
+            if (SystemRuntime.now() - end >= 0) {
                 return false;
             }
-            joinOthers(Duration.ofMillis(SHORTEST_LOOK_MS));
+            pauseBriefly();
         }
-        return true;
+        return waiting > 0;
     }
 
-    /**
-     * Gives a task to each thread that waits for one; another may take it, so there is to be another look.
-     *
-     * @return whether a thread is between two tasks: it may have missed the close, and be about to wait
-     */
-    private synchronized boolean wakeIdle() {
-        List<Worker> idle = workers.stream()
-                .filter(worker -> worker.task == null && worker.thread.isAlive())
-                .toList();
-        idle.stream()
-                .filter(worker -> worker.thread.getState() == Thread.State.WAITING)
-                .forEach(worker -> queue.add(() -> {}));
-        return !idle.isEmpty();
+    private void pauseBriefly() {
+        queue.awaitEnd(SystemRuntime.now() + SHORTEST_LOOK_MS * 1_000_000);
     }
 
-    private boolean joinOthers(Duration patience) {
-        List<Thread> others = new ArrayList<>();
-        synchronized (this) {
-            workers.forEach(worker -> others.add(worker.thread));
-        }
-        others.remove(Thread.currentThread());
-        return SystemRuntime.joinAll(others, patience);
+    TaskQueue queue() {
+        return queue;
     }
 }

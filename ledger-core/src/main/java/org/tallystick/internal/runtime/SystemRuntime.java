@@ -4,35 +4,34 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.internal.runtime.TaskQueue.Kind;
+import org.tallystick.internal.runtime.ThreadQuota.Holding;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The operating system's clock, threads and random numbers.
+ * The operating system's clock, threads and random numbers. The executors are {@link TaskQueue}s on the threads of a host. A
+ * runtime that no {@link Tenant} has made has a host of its own, which ends with it.
  *
- * <p>All threads are daemons, carry the node's name, and start when they are first needed, so a runtime that was never used
- * has none. A task that throws is logged and reported to the handler given, and its thread continues with the next task.
+ * <p>All threads are daemons, and start when they are first needed, so a runtime that was never used has none. While a thread
+ * serves a runtime, it has the runtime's name and the context class loader of the thread that made the runtime. A task that throws is
+ * logged and reported to the handler given, and its thread continues with the next task.
  * The queues in front of the executors have no limit of their own: a task cannot be rejected halfway, so a caller that adds
  * work bounds what it has under way.
  *
- * <p>{@link #close()} drops what is scheduled and runs what has been handed over. Threads that have not ended after
+ * <p>{@link #close()} drops what is scheduled and runs what has been handed over. Tasks that have not ended after
  * {@link #DRAIN} are interrupted; after {@link #INTERRUPTED} more it gives up, and logs which thread is stuck in what.
- * It may be called from one of the runtime's own threads; that one ends when its task returns. It does not wait for a
- * thread that has called {@code System.exit}.
+ * It may be called from one of the runtime's own tasks. It does not wait for a thread that has called {@code System.exit}.
  */
 public final class SystemRuntime implements NodeRuntime {
     /** The operating system's wall clock. */
@@ -48,24 +47,27 @@ public final class SystemRuntime implements NodeRuntime {
     public static final int MAX_BLOCKED = 1_000;
 
     private static final Duration BETWEEN_EXIT_CHECKS = Duration.ofMillis(100);
+    private static final long OVERDRAFT_PAUSE_NANOS = 50_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SystemRuntime.class);
 
-    private final String node;
+    private final Tenant tenant;
+    private final Holding ofTasks;
+    private final Holding ofCallbacks;
+    private final TaskQueue.Owner owner;
     private final Thread.UncaughtExceptionHandler uncaught;
     private final Clock clock;
     private final Duration drain;
-    private final int parallelism = Runtime.getRuntime().availableProcessors();
     private final RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
     private final Object lock = new Object();
-    private final List<Thread> threads = new ArrayList<>(); // guarded by lock
-    private final List<ThreadPoolExecutor> groups = new ArrayList<>(); // guarded by lock
+    private final List<TaskQueue> queues = new ArrayList<>(); // guarded by lock; without those for callbacks
     private final List<CallbackThreads> callbacks = new ArrayList<>(); // guarded by lock
-    private final Executor parallel;
-    private final ScheduledThreadPoolExecutor timer;
-    private boolean closed; // guarded by lock
+    private final Set<Alarm> alarms = ConcurrentHashMap.newKeySet();
+    private final TaskQueue parallel;
+    private final TaskQueue timer;
+    private volatile boolean closed; // written under lock
 
     /**
-     * Makes a runtime; no thread starts yet.
+     * Makes a runtime with a host of its own; no thread starts yet.
      *
      * @param node the first part of every thread's name
      * @param uncaught receives everything that a task throws, on the thread that ran it; must not throw
@@ -76,16 +78,36 @@ public final class SystemRuntime implements NodeRuntime {
 
     /** The same with another wall clock, and another limit than {@link #DRAIN}. */
     public SystemRuntime(String node, Thread.UncaughtExceptionHandler uncaught, Clock clock, Duration drain) {
-        this.clock = clock;
-        this.node = node;
-        this.drain = drain;
+        this(HostBudget.unshared(node).newTenant(), node, uncaught, clock, drain);
+    }
+
+    private SystemRuntime(
+            Tenant alone, String node, Thread.UncaughtExceptionHandler uncaught, Clock clock, Duration drain) {
+        this(alone, alone.ofNode(), alone.ofNode(), node, uncaught, clock, drain);
+    }
+
+    SystemRuntime(
+            Tenant tenant,
+            Holding ofTasks,
+            Holding ofCallbacks,
+            String node,
+            Thread.UncaughtExceptionHandler uncaught,
+            Clock clock,
+            Duration drain) {
+        this.tenant = tenant;
+        this.ofTasks = ofTasks;
+        this.ofCallbacks = ofCallbacks;
+        this.owner = new TaskQueue.Owner(tenant, node, Thread.currentThread().getContextClassLoader(), this::run);
         this.uncaught = uncaught;
-        AtomicInteger count = new AtomicInteger();
-        this.parallel = workers(parallelism, body -> newWorker("worker-" + count.incrementAndGet(), body));
-        timer = new ScheduledThreadPoolExecutor(
-                1, body -> newWorker("timer", body), new ThreadPoolExecutor.DiscardPolicy());
-        timer.setRemoveOnCancelPolicy(true);
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        this.clock = clock;
+        this.drain = drain;
+        this.parallel = newQueue("worker", Kind.PARALLEL);
+        this.timer = newQueue("timer", Kind.SERIAL);
+    }
+
+    /** The operating system's {@link #nanoTime}. */
+    static long now() {
+        return System.nanoTime();
     }
 
     @Override
@@ -110,45 +132,29 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public Executor serial(String name) {
-        return workers(1, body -> newWorker(name, body));
+        return newQueue(name, Kind.SERIAL);
     }
 
-    /** Threads behind one queue, which start as tasks come; once stopped they run what was queued before it, and end. */
-    private Executor workers(int size, ThreadFactory factory) {
-        ThreadPoolExecutor group = new ThreadPoolExecutor(
-                size,
-                size,
-                0,
-                TimeUnit.NANOSECONDS,
-                new LinkedBlockingQueue<>(),
-                factory,
-                new ThreadPoolExecutor.DiscardPolicy());
-        boolean tooLate;
+    private TaskQueue newQueue(String name, Kind kind) {
+        TaskQueue queue = new TaskQueue(owner, name, kind, ofTasks);
         synchronized (lock) {
-            groups.add(group);
-            tooLate = closed;
+            queues.add(queue);
+            if (closed) {
+                queue.stop();
+            }
         }
-        if (tooLate) {
-            group.shutdown();
-        }
-        return task -> {
-            Objects.requireNonNull(task, "task");
-            group.execute(() -> run(task));
-        };
+        return queue;
     }
 
     @Override
     public Executor callbacks(String name) {
-        AtomicInteger count = new AtomicInteger();
-        CallbackThreads made = new CallbackThreads(
-                this, MAX_BLOCKED, this::run, body -> newThread(name + "-" + count.incrementAndGet(), body));
-        boolean tooLate;
+        TaskQueue queue = new TaskQueue(owner, name, Kind.CALLBACKS, ofCallbacks);
+        CallbackThreads made = new CallbackThreads(tenant, queue, MAX_BLOCKED);
         synchronized (lock) {
             callbacks.add(made);
-            tooLate = closed;
-        }
-        if (tooLate) {
-            made.close();
+            if (closed) {
+                queue.stop();
+            }
         }
         return made;
     }
@@ -160,38 +166,101 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public int parallelism() {
-        return parallelism;
+        return tenant.processors();
     }
 
     @Override
     public Scheduled schedule(Duration delay, Runnable task) {
-        ScheduledFuture<?> future = timer.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-        return () -> future.cancel(false);
+        Alarm alarm = new Alarm(task);
+        alarms.add(alarm);
+        if (!closed) {
+            alarm.ringing = tenant.threads().schedule(delay, alarm::ring);
+        }
+        if (closed) {
+            alarm.cancel();
+        }
+        return alarm;
+    }
+
+    /** A task on the host's timer. It is pending while it is among the {@link #alarms}. */
+    private final class Alarm implements Scheduled {
+        private final Runnable task;
+        private volatile Future<?> ringing;
+
+        Alarm(Runnable task) {
+            this.task = task;
+        }
+
+        /** A shared timer runs no code of a tenant, which might wait for a lock that a hanging disk holds. */
+        void ring() {
+            if (tenant.isShared()) {
+                timer.execute(this::runIfPending);
+            } else {
+                timer.runHere(this::runIfPending);
+            }
+        }
+
+        private void runIfPending() {
+            if (alarms.remove(this)) {
+                task.run();
+            }
+        }
+
+        @Override
+        public void cancel() {
+            alarms.remove(this);
+            Future<?> future = ringing;
+            if (future != null) {
+                future.cancel(false);
+            }
+        }
+    }
+
+    @Override
+    public Scheduled scheduleRoutine(Duration delay, Runnable task) {
+        return tenant.isShared() ? tenant.activity().schedule(this, delay, task) : schedule(delay, task);
+    }
+
+    @Override
+    public void markActive() {
+        if (tenant.isShared()) {
+            tenant.activity().markActive();
+        }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return tenant.isIdle();
+    }
+
+    @Override
+    public void charge(long nanos) {
+        tenant.outside().charge(nanos);
+    }
+
+    @Override
+    public long overdraftNanos() {
+        return tenant.outside().mustRest() ? OVERDRAFT_PAUSE_NANOS : 0;
     }
 
     @Override
     public void close() {
         boolean again;
-        List<ThreadPoolExecutor> stopping;
+        List<TaskQueue> stopping;
         synchronized (lock) {
             again = closed;
             closed = true;
-            stopping = new ArrayList<>(groups);
+            stopping = new ArrayList<>(queues);
         }
-        stopping.forEach(ThreadPoolExecutor::shutdown); // outside the lock: a group that starts a thread takes it
-        timer.shutdown();
-        List<Thread> others;
-        synchronized (lock) {
-            others = new ArrayList<>(threads);
-        }
-        boolean own = others.remove(Thread.currentThread());
-        if (own && again) {
+        stopping.forEach(TaskQueue::stop);
+        alarms.forEach(Alarm::cancel);
+        if (again && stopping.stream().anyMatch(TaskQueue::isServedByCaller)) {
             return; // two of our own threads that close at once must not wait for each other
         }
-        if (!joinAll(others, drain)) {
-            others.forEach(Thread::interrupt);
-            if (!joinAll(others, INTERRUPTED)) {
-                others.stream().filter(Thread::isAlive).forEach(this::reportStuck);
+        if (!awaitEnd(stopping, drain)) {
+            stopping.forEach(TaskQueue::interrupt);
+            if (!awaitEnd(stopping, INTERRUPTED)) {
+                stopping.forEach(queue -> queue.others().forEach(this::reportStuck));
             }
         }
         List<CallbackThreads> last; // as the others may have given them tasks
@@ -199,6 +268,17 @@ public final class SystemRuntime implements NodeRuntime {
             last = List.copyOf(callbacks);
         }
         last.forEach(CallbackThreads::close);
+        last.forEach(closedOne -> stopping.add(closedOne.queue()));
+        tenant.closed(this, stopping);
+    }
+
+    private static boolean awaitEnd(List<TaskQueue> stopped, Duration patience) {
+        long deadline = now() + patience.toNanos();
+        boolean ended = true;
+        for (TaskQueue queue : stopped) {
+            ended &= queue.awaitEnd(deadline);
+        }
+        return ended;
     }
 
     private void run(Runnable task) {
@@ -211,22 +291,6 @@ public final class SystemRuntime implements NodeRuntime {
                 uncaught.uncaughtException(Thread.currentThread(), e);
             }
         }
-    }
-
-    private Thread newThread(String name, Runnable body) {
-        Thread thread = new Thread(body, node + "/" + name);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler(
-                (t, e) -> LOG.error("uncaught exception on thread {}", t.getName(), SafeText.thrown(e)));
-        return thread;
-    }
-
-    private Thread newWorker(String name, Runnable body) {
-        Thread thread = newThread(name, body);
-        synchronized (lock) {
-            threads.add(thread);
-        }
-        return thread;
     }
 
     public static boolean joinAll(List<Thread> threads, Duration patience) {
@@ -250,7 +314,7 @@ public final class SystemRuntime implements NodeRuntime {
     }
 
     /** A thread in {@code System.exit} never returns, and waits for the shutdown hook that may be closing this runtime. */
-    private static boolean isExiting(Thread thread) {
+    static boolean isExiting(Thread thread) {
         return thread.isAlive()
                 && Stream.of(thread.getStackTrace())
                         .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));

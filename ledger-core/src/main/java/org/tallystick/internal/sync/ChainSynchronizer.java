@@ -136,6 +136,7 @@ public final class ChainSynchronizer {
         thread.execute(() -> {
             claims.disconnected(peer);
             presence.disconnected(peer);
+            tools.runtime().markActive();
             if (joiner != null) {
                 joiner.disconnected(peer);
             }
@@ -150,7 +151,9 @@ public final class ChainSynchronizer {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
                 boolean isNews = claims.stands(peer, status.height());
                 credible = claims.credible(tools.config().get().validators()); // before anything looks well
-                presence.reported(peer, status.height(), status.takingPart());
+                if (presence.reported(peer, status)) {
+                    tools.runtime().markActive();
+                }
                 if (isNews && status.height() > tools.chain().head().height()) {
                     afterGrace(); // what others claim has been looked at when they claimed it
                 }

@@ -3,6 +3,8 @@ package org.tallystick.internal.sync;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -12,7 +14,8 @@ import org.tallystick.model.ValidatorSet;
 
 /**
  * The validators that take part, by the status that they send every second. Time is counted in rounds of this node's own,
- * two a second, so that a node that was halted does not take the others for gone. Safe for use by several threads.
+ * two a second, so that a node that was halted does not take the others for gone. A peer that has said that it is idle is there
+ * until its next status, or until its connection ends. Safe for use by several threads.
  */
 public final class Presence {
     /** A peer that was silent for more rounds than this is gone. */
@@ -23,6 +26,7 @@ public final class Presence {
     private final Map<NodeId, Long> lastHeard = new ConcurrentHashMap<>(); // in which round; of the connected peers
     private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // of the connected peers
     private final Map<NodeId, Long> heights = new ConcurrentHashMap<>(); // of those reports
+    private final Set<NodeId> idle = ConcurrentHashMap.newKeySet(); // by those reports
     private final AtomicLong round = new AtomicLong();
     private volatile long lastLoss = Long.MIN_VALUE / 2; // the round in which a peer last disconnected
 
@@ -40,6 +44,7 @@ public final class Presence {
         lastHeard.remove(peer);
         reports.remove(peer);
         heights.remove(peer);
+        idle.remove(peer);
     }
 
     /** The engine of a peer has sent a message. */
@@ -47,11 +52,22 @@ public final class Presence {
         lastHeard.replace(peer, round.get());
     }
 
-    void reported(NodeId peer, long height, BitSet takingPart) {
-        if (lastHeard.replace(peer, round.get()) != null) {
-            heights.put(peer, height);
-            reports.put(peer, takingPart);
+    /** Returns whether the status has news. That a peer is idle or active is none, or two would keep each other active. */
+    boolean reported(NodeId peer, SyncCodec.StatusMessage status) {
+        boolean wasAlive = isAlive(peer);
+        if (lastHeard.replace(peer, round.get()) == null) {
+            return false;
         }
+        if (status.isIdle()) {
+            idle.add(peer);
+        } else {
+            idle.remove(peer);
+        }
+        Long heightBefore = heights.put(peer, status.height());
+        BitSet reportBefore = reports.put(peer, status.takingPart());
+        boolean isSame = Objects.equals(heightBefore, status.height())
+                && status.takingPart().equals(reportBefore);
+        return !isSame || (!wasAlive && !status.isIdle());
     }
 
     /** A copy without the reports of peers above a height, which may speak of the validators of another epoch. */
@@ -60,19 +76,21 @@ public final class Presence {
         copy.round.set(round.get());
         copy.lastHeard.putAll(lastHeard);
         copy.reports.putAll(reports);
+        copy.idle.addAll(idle);
         copy.reports.keySet().removeIf(peer -> heights.getOrDefault(peer, 0L) > height);
         return copy;
     }
 
     /** The status for peers; {@code votes} says whether it takes part itself, if it is a validator. */
-    public byte[] status(BlockState head, NodeId self, boolean votes) {
+    public byte[] status(BlockState head, NodeId self, boolean votes, boolean isIdle) {
         BitSet heard = heard(head.epochInfo().config().validators(), self, votes);
-        return SyncCodec.status(head.height(), head.hash(), heard);
+        return SyncCodec.status(head.height(), head.hash(), heard, isIdle);
     }
 
     /** Whether a peer has given a sign of life lately. */
     public boolean isAlive(NodeId peer) {
-        return round.get() - lastHeard.getOrDefault(peer, Long.MIN_VALUE / 2) <= MAX_SILENT_ROUNDS;
+        return idle.contains(peer)
+                || round.get() - lastHeard.getOrDefault(peer, Long.MIN_VALUE / 2) <= MAX_SILENT_ROUNDS;
     }
 
     /** Whether a peer has disconnected within about the last two seconds. */

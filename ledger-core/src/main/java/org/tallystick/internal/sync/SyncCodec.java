@@ -30,7 +30,7 @@ final class SyncCodec {
     /** Most blocks in one answer. */
     static final int MAX_BLOCKS = 1_024;
 
-    record StatusMessage(long height, Hash head, BitSet takingPart) {}
+    record StatusMessage(long height, Hash head, BitSet takingPart, boolean isIdle) {}
 
     /** A request of a peer. */
     sealed interface Request {}
@@ -71,7 +71,12 @@ final class SyncCodec {
     }
 
     static byte[] status(long height, Hash head, BitSet takingPart) {
+        return status(height, head, takingPart, /* isIdle= */ false);
+    }
+
+    static byte[] status(long height, Hash head, BitSet takingPart, boolean isIdle) {
         return Status.newBuilder()
+                .setIdle(isIdle)
                 .setHeight(height)
                 .setHead(ByteString.copyFrom(head.toArray()))
                 .setTakingPart(ByteString.copyFrom(takingPart.toByteArray()))
@@ -93,7 +98,7 @@ final class SyncCodec {
                 throw new MalformedException("a status whose validators end with a zero byte");
             }
             return new StatusMessage(
-                    status.getHeight(), Hash.of(status.getHead().toByteArray()), takingPart);
+                    status.getHeight(), Hash.of(status.getHead().toByteArray()), takingPart, status.getIdle());
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedException("a status that cannot be read", e);
         }

@@ -10,8 +10,10 @@ final class BucketCache {
     /** What a bucket costs besides its entries: the array's header and its place here. */
     private static final int OVERHEAD = 24;
 
-    private final long bound;
-    private TrieNode.Bucket[] buckets = new TrieNode.Bucket[16];
+    private static final int MIN_SIZE = 16;
+
+    private long bound;
+    private TrieNode.Bucket[] buckets = new TrieNode.Bucket[MIN_SIZE];
     private int size;
     private long bytes;
     private long chance = 0x9E3779B97F4A7C15L;
@@ -32,6 +34,19 @@ final class BucketCache {
         bucket.slot = size;
         buckets[size++] = bucket;
         bytes += entries.length + OVERHEAD;
+        shrink();
+    }
+
+    /** Changes the bound. */
+    synchronized void limit(long maxBytes) {
+        bound = maxBytes;
+        shrink();
+        if (size == 0 && buckets.length > MIN_SIZE) {
+            buckets = new TrieNode.Bucket[MIN_SIZE];
+        }
+    }
+
+    private void shrink() {
         while (bytes > bound && size > 0) {
             drop(buckets[(int) Long.remainderUnsigned(random(), size)]);
         }

@@ -97,6 +97,12 @@ public final class BucketTrie implements StateTree {
     }
 
     @Override
+    public long limitCache(long maxBytes) {
+        cache.limit(maxBytes);
+        return cache.bytes();
+    }
+
+    @Override
     public Hash root() {
         return top.hash();
     }

@@ -30,6 +30,15 @@ public interface StateTree {
      */
     StateTree with(List<Change> changes);
 
+    /**
+     * Limits the memory that spares reads of the store, for this tree and all made from the same one. For any thread.
+     *
+     * @return the bytes in use now
+     */
+    default long limitCache(long maxBytes) {
+        return 0;
+    }
+
     /** To be notified once the batch has been committed. */
     @FunctionalInterface
     interface Stored {

@@ -26,8 +26,8 @@ public interface NodeRuntime extends AutoCloseable {
     RandomGenerator random();
 
     /**
-     * A new executor that runs one task at a time, in the order given, on a thread of its own. Tasks may block. A task
-     * handed over after {@link #close()} is dropped.
+     * A new executor that runs one task at a time, in the order given. Tasks may block. Each sees what the one before
+     * has written, but may run on another thread. A task handed over after {@link #close()} is dropped.
      *
      * @param name names the thread
      */
@@ -55,6 +55,22 @@ public interface NodeRuntime extends AutoCloseable {
     Scheduled schedule(Duration delay, Runnable task);
 
     /**
+     * Like {@link #schedule}, for the next round of a periodic task. While the ledger {@linkplain #isIdle is idle}, the task is put
+     * off until the ledger is active again, but for at most 20 seconds.
+     */
+    default Scheduled scheduleRoutine(Duration delay, Runnable task) {
+        return schedule(delay, task);
+    }
+
+    /** Says that something has happened on the ledger, so that it is not idle. Cheap; for any thread; never blocks. */
+    default void markActive() {}
+
+    /** Whether the ledger shares a host, and nothing has {@linkplain #markActive happened} on it for five seconds. */
+    default boolean isIdle() {
+        return false;
+    }
+
+    /**
      * Counts work that a thread outside this runtime has done for its ledger, such as a shared I/O thread, towards the ledger's
      * share of its host. For any thread; never blocks.
      */
@@ -75,7 +91,7 @@ public interface NodeRuntime extends AutoCloseable {
     }
 
     /**
-     * Stops accepting tasks, lets running ones end, and returns when all threads are gone but those that the application
+     * Stops accepting tasks, lets running ones end, and returns when it has no thread but those that the application
      * blocks. Idempotent.
      */
     @Override

@@ -3,13 +3,16 @@ package org.tallystick.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -20,24 +23,27 @@ import org.junit.jupiter.api.Timeout;
 class CallbackThreadsTest {
     private static final int MAX_SIZE = 5;
 
-    private final SystemRuntime runtime = new SystemRuntime("callbacks-under-test", (thread, thrown) -> {});
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final HostBudget budget = HostBudget.unshared("callbacks-under-test");
+    private final Tenant tenant = budget.newTenant();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final List<Integer> begun = new CopyOnWriteArrayList<>();
     private final CountDownLatch released = new CountDownLatch(1);
-    private final CallbackThreads callbacks = new CallbackThreads(runtime, MAX_SIZE, Runnable::run, this::newThread);
+    private final CallbackThreads callbacks = newCallbacks();
 
-    private Thread newThread(Runnable body) {
-        Thread thread = new Thread(body);
-        thread.setDaemon(true);
-        threads.add(thread);
-        return thread;
+    private CallbackThreads newCallbacks() {
+        TaskQueue.Owner owner = new TaskQueue.Owner(tenant, "callbacks-under-test", null, task -> {
+            threads.add(Thread.currentThread());
+            task.run();
+        });
+        return new CallbackThreads(
+                tenant, new TaskQueue(owner, "callbacks", TaskQueue.Kind.CALLBACKS, tenant.ofNode()), MAX_SIZE);
     }
 
     @AfterEach
     void end() {
         released.countDown();
         callbacks.close();
-        runtime.close();
+        budget.close();
         await().until(() -> threads.stream().noneMatch(Thread::isAlive));
     }
 
@@ -102,7 +108,7 @@ class CallbackThreadsTest {
         IntStream.range(0, MAX_SIZE).forEach(this::blocking);
         quick(MAX_SIZE, 100);
         await().until(() -> begun.size() == MAX_SIZE);
-        await().during(java.time.Duration.ofMillis(200)).until(() -> begun.size() == MAX_SIZE);
+        await().during(Duration.ofMillis(200)).until(() -> begun.size() == MAX_SIZE);
         assertThat(threads).hasSize(MAX_SIZE);
         released.countDown();
         await().until(() -> begun.size() == 100);
@@ -144,21 +150,20 @@ class CallbackThreadsTest {
         callbacks.execute(callbacks::close);
         quick(0, 100);
         await().until(() -> begun.size() == 100);
-        await().until(() -> threads.stream().noneMatch(Thread::isAlive));
+        await().until(() -> callbacks.queue().seats().isEmpty());
     }
 
     @Test
     void aCloseRightAfterATaskLeavesNoThread() {
         for (int round = 0; round < 200; round++) {
-            CallbackThreads own = new CallbackThreads(runtime, MAX_SIZE, Runnable::run, this::newThread);
-            CountDownLatch ran = new CountDownLatch(1);
-            own.execute(ran::countDown);
-            while (ran.getCount() > 0) {
+            SystemRuntime own = new SystemRuntime("closed-at-once", (thread, thrown) -> {});
+            AtomicReference<Thread> ran = new AtomicReference<>();
+            own.callbacks("callbacks").execute(() -> ran.set(Thread.currentThread()));
+            while (ran.get() == null) {
                 Thread.onSpinWait();
             }
             own.close();
-            assertThat(threads).as("round %d", round).noneMatch(Thread::isAlive);
-            threads.clear();
+            assertThat(ran.get().isAlive()).as("round %d", round).isFalse();
         }
     }
 }

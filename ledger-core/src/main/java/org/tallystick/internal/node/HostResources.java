@@ -1,0 +1,183 @@
+package org.tallystick.internal.node;
+
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Contract;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.runtime.HostBudget;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.runtime.Tenant;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * What the ledgers of a host share: a budget, the verifiers with their caches of public keys, and contracts, which are immutable.
+ * Safe for use by several threads.
+ */
+public final class HostResources implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostResources.class);
+
+    private final Optional<HostBudget> budget;
+    private final Map<SignatureProvider, SignatureVerifier> verifiers = new ConcurrentHashMap<>();
+    private final Map<Rules, List<Contract<?>>> builtIn = new ConcurrentHashMap<>();
+    private final Map<Hash, Reference<Contract<?>>> loaded = new ConcurrentHashMap<>();
+    private final Map<Tenant, Optional<Ledger>> tenants = new ConcurrentHashMap<>(); // empty while it is being opened
+    private final ReadWriteLock opening = new ReentrantReadWriteLock();
+    private boolean closed; // guarded by opening
+
+    private HostResources(Optional<HostBudget> budget) {
+        this.budget = budget;
+    }
+
+    /** For any number of ledgers. Owns the budget. */
+    public static HostResources of(HostBudget budget) {
+        return new HostResources(Optional.of(budget));
+    }
+
+    /** For one ledger, whose runtimes have threads of their own. Needs no close. */
+    public static HostResources unshared() {
+        return new HostResources(Optional.empty());
+    }
+
+    SignatureVerifier verifier(SignatureProvider provider) {
+        return verifiers.computeIfAbsent(provider, SignatureProvider::verifier);
+    }
+
+    /** What the built-in contracts depend on. An engine's verdicts decide outcomes, so all instances of one give the same. */
+    private record Rules(Class<?> engine, String name, boolean hasStaking) {}
+
+    List<Contract<?>> builtInContracts(Genesis genesis, ConsensusEngine engine) {
+        Rules rules =
+                new Rules(engine.getClass(), engine.name(), genesis.staking().isPresent());
+        return builtIn.computeIfAbsent(rules, same -> List.copyOf(BuiltInContracts.of(genesis, engine)));
+    }
+
+    /**
+     * Checks and loads code, unless another ledger has it loaded. The check makes sure that a contract keeps nothing outside the
+     * state, so nothing passes from one ledger to another through it. Each ledger asks its own operator's consent first.
+     */
+    public Contract<?> load(ContractCode code) {
+        Hash hash = code.hash();
+        Reference<Contract<?>> known = loaded.get(hash);
+        Contract<?> contract = known == null ? null : known.get();
+        if (contract
+                == null) { // without a lock, so that no tenant waits for another; at worst the code is loaded twice
+            contract = LoadedCode.load(code);
+            loaded.values().removeIf(old -> old.refersTo(null));
+            loaded.put(hash, new WeakReference<>(contract));
+        }
+        return contract;
+    }
+
+    /**
+     * Opens a ledger on these resources.
+     *
+     * @param clock the node's wall clock
+     * @throws LedgerException when the host is closed
+     */
+    public Ledger open(Clock clock, Function<NodeConfig.RuntimeFactory, Ledger> opener) {
+        if (budget.isEmpty()) {
+            return opener.apply((name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN));
+        }
+        opening.readLock().lock();
+        try {
+            TenantRuntimes runtimes = new TenantRuntimes(newTenant(), clock);
+            try {
+                Ledger ledger = opener.apply(runtimes);
+                tenants.replace(runtimes.tenant, Optional.of(ledger));
+                return ledger;
+            } catch (RuntimeException | Error e) {
+                runtimes.release();
+                throw e;
+            }
+        } finally {
+            opening.readLock().unlock();
+        }
+    }
+
+    /** A runtime with a share of its own, for a part that serves all ledgers. */
+    public NodeRuntime newRuntime(String name) {
+        opening.readLock().lock();
+        try {
+            Tenant tenant = newTenant();
+            return tenant.soleRuntime(name, () -> tenants.remove(tenant));
+        } finally {
+            opening.readLock().unlock();
+        }
+    }
+
+    private Tenant newTenant() {
+        if (closed) {
+            throw new LedgerException("this host is closed; make another");
+        }
+        Tenant tenant = budget.orElseThrow().newTenant();
+        tenants.put(tenant, Optional.empty());
+        return tenant;
+    }
+
+    private final class TenantRuntimes implements NodeConfig.RuntimeFactory {
+        private final Tenant tenant;
+        private final Clock clock;
+
+        TenantRuntimes(Tenant tenant, Clock clock) {
+            this.tenant = tenant;
+            this.clock = clock;
+        }
+
+        @Override
+        public NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught) {
+            return tenant.nodeRuntime(name, uncaught, clock);
+        }
+
+        @Override
+        public Optional<Tenant> tenant() {
+            return Optional.of(tenant);
+        }
+
+        @Override
+        public void release() {
+            tenant.close();
+            tenants.remove(tenant);
+        }
+    }
+
+    /** Waits for the ledgers that are being opened, closes all, and ends the threads. Idempotent. */
+    @Override
+    public void close() {
+        opening.writeLock().lock();
+        try {
+            closed = true;
+        } finally {
+            opening.writeLock().unlock();
+        }
+        List.copyOf(tenants.values()).forEach(ledger -> ledger.ifPresent(HostResources::closeLogging));
+        List.copyOf(tenants.keySet()).forEach(Tenant::close);
+        budget.ifPresent(HostBudget::close);
+    }
+
+    private static void closeLogging(Ledger ledger) {
+        try {
+            ledger.close();
+        } catch (RuntimeException e) {
+            LOG.error("a ledger of the host failed to close", e);
+        }
+    }
+}
