@@ -15,6 +15,8 @@ module org.tallystick.core {
     requires org.slf4j;
 
     exports org.tallystick.api;
+    exports org.tallystick.bridge;
+    exports org.tallystick.bridge.relay;
     exports org.tallystick.codec;
     exports org.tallystick.contract;
     exports org.tallystick.contract.access;

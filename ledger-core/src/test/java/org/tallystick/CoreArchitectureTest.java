@@ -29,6 +29,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "org.tallystick.schema..",
         "org.tallystick.contract..",
         "org.tallystick.proof..",
+        "org.tallystick.bridge..",
         "org.tallystick.spi..",
         "org.tallystick.internal.text..",
         "org.tallystick.internal.codec..",
@@ -58,6 +59,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "contract, model codec crypto schema internal.code", // a contract packages its own classes for a genesis
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
+        "bridge,   model codec crypto schema contract proof spi api", // its contract needs proofs, its relay a node
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
                 + " internal.repair internal.attachment internal.code",
     })
@@ -100,7 +102,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
-                "model internal.files codec crypto schema contract spi proof api internal.brake internal.index internal."
+                "model internal.files codec crypto schema contract spi proof api bridge internal.brake internal.index internal."
                         + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);
@@ -126,7 +128,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         String ofHost = "java\\.lang\\.(Double|Float|Character\\.(is|to)|Thread|String\\.(strip|isBlank|to\\w+Case))";
         check(noClasses()
                 .that()
-                .resideInAPackage("org.tallystick.contract.*")
+                .resideInAnyPackage("org.tallystick.contract.*", "org.tallystick.bridge")
                 .should()
                 .accessTargetWhere(target(fullNameMatching("(" + unordered + "|" + ofHost + "|" + identity + ").*")))
                 .because("every node must compute the same; contract-code.md has the replacements"));
@@ -193,6 +195,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                         "org.tallystick.schema..",
                         "org.tallystick.contract..",
                         "org.tallystick.proof..",
+                        "org.tallystick.bridge..",
                         "org.tallystick.spi..",
                         "org.tallystick.internal..")
                 .because("a new package needs a decision about what it may depend on, written down in this test"));

@@ -1,10 +1,12 @@
 package org.tallystick.api;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 
 /**
@@ -139,7 +141,11 @@ public record Metrics(
             all.add(figureOf(
                     "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
         });
-        all.addAll(services);
+        // Two services of one kind, such as relays, have the same families.
+        services.stream()
+                .collect(Collectors.groupingBy(Series::family, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(all::addAll);
         return all;
     }
 

@@ -30,6 +30,9 @@ public record ProofRequest(What what, long sinceEpoch) {
         /** That a transaction is in a final block, and how it ended. */
         record TransactionWith(Hash id) implements What {}
 
+        /** How a transaction ended, without the transaction. */
+        record ReceiptOf(Hash id) implements What {}
+
         /**
          * The value of a state key after the last final block, or its absence.
          *
@@ -79,6 +82,11 @@ public record ProofRequest(What what, long sinceEpoch) {
     /** That a transaction is in a final block, and how it ended. */
     public static ProofRequest transaction(Hash id) {
         return new ProofRequest(new What.TransactionWith(id), 0);
+    }
+
+    /** How a transaction ended, with its events. Shows neither its sender nor its call. */
+    public static ProofRequest receipt(Hash transactionId) {
+        return new ProofRequest(new What.ReceiptOf(transactionId), 0);
     }
 
     /** The value of a contract's key after the last final block, or its absence. */

@@ -117,6 +117,17 @@ public interface CallContext extends StateReader {
      */
     <T extends Statement> T accept(Signed<T> signed) throws ContractRevert;
 
+    /**
+     * Checks that an event is final on another ledger, and uses it up for this contract. Costs about 500 resource units for each
+     * signature in the proof.
+     *
+     * @param ledger the name of the ledger that must have it. With {@code proven.ledger()} every registered ledger is trusted.
+     * @param contract the id of the contract there that must have emitted it
+     * @throws ContractRevert with a reason of the contract {@code bridge} when it does not count, or of {@code access} while
+     *     that is stopped
+     */
+    <T extends Event> T accept(Proven<T> proven, String ledger, String contract) throws ContractRevert;
+
     /** Emits an event; see {@link org.tallystick.model.ContractEvent} for the bounds. */
     void emit(String name, Bytes data);
 }

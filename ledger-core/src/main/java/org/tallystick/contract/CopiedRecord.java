@@ -10,7 +10,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * A contract's own copy of a query or reason of another contract. Each has its classes in a loader of its own, so values
+ * A contract's own copy of a query, event or reason of another contract. Each has its classes in a loader of its own, so values
  * cross as bytes. The copy may be older or newer than the original; it is used only if both give all bytes the same meaning.
  * Safe for use by several threads.
  */
@@ -39,6 +39,16 @@ final class CopiedRecord {
         this.fields = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         this.withName = (ValueCodec<Object>) ValueCodec.of(new FieldType.Variant(List.of(type)), classes, type.name());
         this.answers = (ValueCodec<Object>) ValueCodec.of(answerType, classes, type.name() + "'s answer");
+    }
+
+    /** The type of a record of any contract, also of one on another ledger. */
+    static RecordType typeOf(Class<?> copy) {
+        return ALL.get(copy).type;
+    }
+
+    /** The fields of such a record. */
+    static Bytes encode(Object copy) {
+        return ALL.get(copy.getClass()).fields.encode(copy);
     }
 
     /**

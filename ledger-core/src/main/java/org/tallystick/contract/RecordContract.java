@@ -255,7 +255,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final ContractRef ref() {
         boolean isBuiltIn = ReleaseRules.isBuiltIn(id.name())
-                && getClass().getPackageName().startsWith(RecordContract.class.getPackageName());
+                && (getClass().getPackageName().startsWith(RecordContract.class.getPackageName())
+                        || getClass().getPackageName().equals("org.tallystick.bridge"));
         return isBuiltIn ? codec().ref() : Contract.super.ref();
     }
 

@@ -94,6 +94,8 @@ public final class ProofMaker {
             return block.height() > head ? above(block.height()) : about(request, block.height(), List.of());
         } else if (what instanceof What.TransactionWith transaction) {
             return transaction(request, transaction.id());
+        } else if (what instanceof What.ReceiptOf receipt) {
+            return receipt(request, receipt.id());
         } else if (what instanceof What.ValueOf value) {
             return values(request, List.of(HashedKey.of(new StateKey(value.space(), value.key()))));
         } else if (what instanceof What.AnswerTo answer) {
@@ -125,7 +127,6 @@ public final class ProofMaker {
         }
         List<Hash> leaves =
                 transactions.get().stream().map(EncodedTransaction::leaf).toList();
-        List<Hash> outcomes = receipts.stream().map(ReceiptCodec::leaf).toList();
         return about(
                 request,
                 height,
@@ -134,7 +135,24 @@ public final class ProofMaker {
                                 index,
                                 transactions.get().get(index).transaction(),
                                 MerkleProofs.inclusion(leaves, index)),
-                        new Claim.Ended(receipts.get(index), MerkleProofs.inclusion(outcomes, index))));
+                        ended(receipts, index)));
+    }
+
+    private ProofResult receipt(ProofRequest request, Hash id) {
+        Optional<Columns.Place> place = reader.place(id);
+        if (place.isEmpty()) {
+            return new ProofResult.Unknown("no final block here contains transaction " + id);
+        }
+        long height = place.get().height();
+        List<Receipt> receipts = reader.receipts(height);
+        return receipts.size() <= place.get().index()
+                ? new ProofResult.Pruned("block " + height + " with transaction " + id + " is no longer kept here")
+                : about(request, height, List.of(ended(receipts, place.get().index())));
+    }
+
+    private static Claim ended(List<Receipt> receipts, int index) {
+        List<Hash> leaves = receipts.stream().map(ReceiptCodec::leaf).toList();
+        return new Claim.Ended(receipts.get(index), MerkleProofs.inclusion(leaves, index));
     }
 
     private ProofResult values(ProofRequest request, Collection<HashedKey> keys) {

@@ -12,7 +12,8 @@ public final class ReleaseRules {
             List.of("batch", "fees", "governance", "members", "registry", "staking");
 
     /** A ledger may add these later, but then they too change only with the protocol. */
-    private static final List<String> ADDED_ONCE = List.of("access", "accounts", "approvals", "attachments", "token");
+    private static final List<String> ADDED_ONCE =
+            List.of("access", "accounts", "approvals", "attachments", "bridge", "token");
 
     private ReleaseRules() {}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
@@ -30,6 +31,7 @@ public final class BuiltInContracts {
     static final AccountsContract ACCOUNTS = new AccountsContract();
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
     public static final BatchContract BATCH = new BatchContract();
+    static final BridgeContract BRIDGE = new BridgeContract();
     static final FeesContract FEES = new FeesContract();
     static final MembersContract MEMBERS = new MembersContract();
 
@@ -42,7 +44,7 @@ public final class BuiltInContracts {
     private static final ApprovalsContract APPROVALS = new ApprovalsContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, FEES, MEMBERS, new RegistryContract(), STAKING, TOKEN);
+            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, new RegistryContract(), STAKING, TOKEN);
 
     private static final Map<ContractId, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // of those that a ledger has listed
@@ -93,7 +95,9 @@ public final class BuiltInContracts {
 
     /** Those with which a node executes a ledger. */
     public static List<RecordContract> of(Genesis genesis, ConsensusEngine engine) {
-        return with(new GovernanceContract(config -> engine.require(config.validators(), config.parameters()))).stream()
+        GovernanceContract governance =
+                new GovernanceContract(config -> engine.require(config.validators(), config.parameters()));
+        return with(governance, new BridgeContract(engine::finalityVerifier)).stream()
                 .map(contract -> contract.equals(STAKING) && genesis.staking().isPresent() ? staking(engine) : contract)
                 .toList();
     }
@@ -101,5 +105,12 @@ public final class BuiltInContracts {
     /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */
     public static List<RecordContract> with(GovernanceContract governance) {
         return Stream.concat(SHARED.stream(), Stream.of(APPROVALS, governance)).toList();
+    }
+
+    /** The same with a bridge that can read the certificates of an engine. */
+    public static List<RecordContract> with(GovernanceContract governance, BridgeContract bridge) {
+        return with(governance).stream()
+                .map(contract -> contract instanceof BridgeContract ? bridge : contract)
+                .toList();
     }
 }

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -18,6 +18,7 @@ import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.Personal;
+import org.tallystick.contract.Proven;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
@@ -313,13 +314,7 @@ final class ContractCallContext implements SystemContext {
 
     /** Reverts a call that organisations have stopped. Costs the caller nothing. */
     void requireRunning(Object call) throws ContractRevert {
-        if (contracts.has(AccessContract.ID)
-                && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
-            String name = call instanceof Record ? call.getClass().getSimpleName() : "";
-            BuiltInContracts.ACCESS.answer(
-                    new AccessContract.RequireRunning(contract.name(), name, timestamp()),
-                    new ContractStateReader(contracts, AccessContract.ID, this::read));
-        }
+        contracts.requireRunning(contract, call, timestamp(), this::read);
     }
 
     @Override
@@ -366,6 +361,13 @@ final class ContractCallContext implements SystemContext {
     @Override
     public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
         return contracts.codecOf(contract).accept(signed, this);
+    }
+
+    @Override
+    public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
+        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
+                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
+        return proven.event();
     }
 
     @Override

@@ -1,12 +1,15 @@
 package org.tallystick.internal.execution;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
@@ -15,8 +18,10 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -141,6 +146,17 @@ public record ContractSet(
 
     boolean has(ContractId id) {
         return byId.containsKey(id);
+    }
+
+    /** Reverts a call of a contract that is stopped at a time. */
+    void requireRunning(ContractId contract, Object call, Instant now, Function<HashedKey, Bytes> state)
+            throws ContractRevert {
+        if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
+            String name = call instanceof Record ? call.getClass().getSimpleName() : "";
+            BuiltInContracts.ACCESS.answer(
+                    new AccessContract.RequireRunning(contract.name(), name, now),
+                    new ContractStateReader(this, AccessContract.ID, state));
+        }
     }
 
     /** Describes what a contract threw. Short, as nodes remember it and a caller may decide on its text; never throws. */

@@ -291,13 +291,20 @@ public final class QueryService {
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Line line = request.what() instanceof ProofRequest.What.AnswerTo ? ofContracts : own;
         return read(line, () -> {
-            boolean held = request.what() instanceof ProofRequest.What.TransactionWith wanted
-                    && mempool.find(wanted.id()).isPresent(); // before the look at the chain, as in status
+            boolean held = isPending(request.what()); // before the look at the chain, as in status
             ProofResult result = ProofMaker.make(chain, contracts, request);
             return held && result instanceof ProofResult.Unknown
                     ? new ProofResult.NotFinalYet("the transaction is pending, but not in a final block yet")
                     : result;
         });
+    }
+
+    private boolean isPending(ProofRequest.What what) {
+        if (what instanceof ProofRequest.What.ReceiptOf receipt) {
+            return mempool.find(receipt.id()).isPresent();
+        }
+        return what instanceof ProofRequest.What.TransactionWith wanted
+                && mempool.find(wanted.id()).isPresent();
     }
 
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {

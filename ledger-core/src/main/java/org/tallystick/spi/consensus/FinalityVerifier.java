@@ -7,7 +7,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 
-/** Decides whether a certificate proves that a block is final. Stateless; may be called from any thread. */
+/**
+ * Decides whether a certificate proves that a block is final. Stateless; may be called from any thread.
+ *
+ * <p>The contract {@code bridge} uses it for other ledgers, and charges for each signature that it checks. So its verdicts, and
+ * the number of those checks, are part of receipts: they must be the same in every version of the engine.
+ */
 public interface FinalityVerifier {
     /**
      * Whether the certificate proves, to anyone who knows the validators, that exactly this block is final. Never

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
@@ -33,7 +34,8 @@ import org.tallystick.model.Hash;
  * thread.
  */
 final class BenchContracts {
-    private static final List<RecordContract> BUILT_IN = BuiltInContracts.with(new GovernanceContract());
+    private static final List<RecordContract> BUILT_IN =
+            BuiltInContracts.with(new GovernanceContract(), new BridgeContract(parameters -> MockFinality.VERIFIER));
     private static final RecordContract BATCH = new BatchContract();
     private static final int MAX_CACHED_VERSIONS = 16;
 

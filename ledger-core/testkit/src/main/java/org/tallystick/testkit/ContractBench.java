@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
@@ -68,6 +69,7 @@ public final class ContractBench {
             AccountsContract.ID,
             ApprovalsContract.ID,
             AttachmentsContract.ID,
+            BridgeContract.ID,
             GovernanceContract.ID,
             TokenContract.ID);
 
@@ -80,7 +82,7 @@ public final class ContractBench {
 
     /**
      * With four validators, one governor, and the built-in contracts {@code access}, {@code accounts}, {@code approvals},
-     * {@code attachments}, {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
+     * {@code attachments}, {@code bridge}, {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
      * {@link MembersContract} is given.
      *
      * @throws IllegalArgumentException with all findings, if a node would refuse the code of a contract

@@ -21,7 +21,7 @@ final class LabelFaults {
     private static final Pattern UNIT_IN_WORDS = Pattern.compile("[a-z]{4,}");
 
     private static final Pattern OF_LIBRARY =
-            Pattern.compile("AmountBelowZero|AmountTooLarge|StatementRejected|Cause\\..*");
+            Pattern.compile("AmountBelowZero|AmountTooLarge|StatementRejected|Proven\\..*|Cause\\..*");
 
     private final SchemaParts parts;
     private final String language;

@@ -27,6 +27,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
@@ -201,6 +202,7 @@ public final class SqlProjection implements Projection {
                 new AccountsContract(),
                 new ApprovalsContract(),
                 new AttachmentsContract(),
+                new BridgeContract(),
                 new GovernanceContract(),
                 new MembersContract(),
                 new RegistryContract(),

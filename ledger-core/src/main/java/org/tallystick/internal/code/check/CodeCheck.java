@@ -33,6 +33,7 @@ public final class CodeCheck {
             "org.w3c.dom.",
             "org.xml.sax.",
             "org.tallystick.api.",
+            "org.tallystick.bridge.",
             "org.tallystick.codec.",
             "org.tallystick.contract.",
             "org.tallystick.crypto.",

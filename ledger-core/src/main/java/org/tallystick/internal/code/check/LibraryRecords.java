@@ -23,10 +23,12 @@ import org.tallystick.internal.code.check.AllowList.Trait;
  *       also the canonical constructor.
  *   <li>Of a public enum there: the constants and {@code values()}.
  *   <li>A public sealed interface there may be named.
+ *   <li>What is nested in {@code BridgeContract} counts as part of {@code contract}.
  * </ul>
  */
 final class LibraryRecords {
     private static final String CONTRACT = "org/tallystick/contract/";
+    private static final String BRIDGE = "org/tallystick/bridge/BridgeContract$";
     private static final String MODEL = "org/tallystick/model/";
 
     private LibraryRecords() {}
@@ -37,7 +39,7 @@ final class LibraryRecords {
     }
 
     private static Optional<Class<?>> load(String name) {
-        boolean isInPackages = name.startsWith(CONTRACT) || name.startsWith(MODEL);
+        boolean isInPackages = name.startsWith(CONTRACT) || name.startsWith(BRIDGE) || name.startsWith(MODEL);
         // A class loader remembers every name that it was asked for, so it is asked only for those that exist.
         if (!isInPackages || name.contains(".") || LibraryRecords.class.getResource("/" + name + ".class") == null) {
             return Optional.empty();
@@ -68,7 +70,7 @@ final class LibraryRecords {
             String descriptor = Type.getMethodDescriptor(component.getAccessor());
             members.put(AllowList.key(component.getName(), descriptor), Member.FREE);
         }
-        if (Type.getInternalName(type).startsWith(CONTRACT)) {
+        if (!Type.getInternalName(type).startsWith(MODEL)) {
             Type[] parameters = Arrays.stream(components)
                     .map(component -> Type.getType(component.getType()))
                     .toArray(Type[]::new);

@@ -33,6 +33,12 @@ public final class ProofRoutes {
                         .summary("A proof file that a transaction is final, with its outcome")
                         .access(RouteAccess.ALL)
                         .answerBytes(request -> proveTransaction(request.parameters())),
+                proof("/v1/proofs/receipts/{id}")
+                        .id("proveReceipt")
+                        .summary(
+                                "A proof file with the outcome and events of a transaction, without its sender and call")
+                        .access(RouteAccess.ALL)
+                        .answerBytes(request -> proveReceipt(request.parameters())),
                 proof("/v1/proofs/state/{contract}/{key}")
                         .id("proveState")
                         .summary("A proof file that a state key has a value, or none")
@@ -70,6 +76,10 @@ public final class ProofRoutes {
 
     private Bytes proveTransaction(RequestParameters parameters) {
         return prove(ProofRequest.transaction(Hash.fromHex(parameters.get("id"))), parameters);
+    }
+
+    private Bytes proveReceipt(RequestParameters parameters) {
+        return prove(ProofRequest.receipt(Hash.fromHex(parameters.get("id"))), parameters);
     }
 
     private Bytes proveState(RequestParameters parameters) {

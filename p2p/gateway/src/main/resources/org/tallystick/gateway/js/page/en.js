@@ -272,6 +272,7 @@ export const EN = {
   'about.attachments': 'Registers personal data, and orders its erasure.',
   'about.approvals': 'Carries out orders that one person has prepared and another has approved.',
   'about.batch': 'Makes several calls in one transaction, and calls that are due.',
+  'about.bridge': 'Follows other ledgers, and verifies their events.',
   'about.governance': 'Carries out what the governors decide.',
   'about.members': 'Admits organisations, nodes and accounts.',
   'about.registry': 'Keeps the versions of the contracts.',

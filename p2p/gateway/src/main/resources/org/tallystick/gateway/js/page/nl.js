@@ -280,6 +280,7 @@ export const NL = {
   'about.attachments': 'Registreert persoonsgegevens en laat ze wissen.',
   'about.approvals': 'Voert opdrachten uit die één persoon heeft voorbereid en een ander heeft goedgekeurd.',
   'about.batch': 'Voert meerdere opdrachten in één transactie uit, en opdrachten waarvan de termijn is verstreken.',
+  'about.bridge': 'Volgt andere grootboeken en controleert hun gebeurtenissen.',
   'about.governance': 'Voert uit wat de bestuurders besluiten.',
   'about.members': 'Laat organisaties, nodes en accounts toe.',
   'about.registry': 'Bewaart de versies van de contracten.',

@@ -1,0 +1,370 @@
+package org.tallystick.bridge;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Proven;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.schema.EventForm;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.model.Parameters;
+import org.tallystick.schema.RecordType;
+import org.tallystick.spi.consensus.FinalityVerifier;
+
+/**
+ * The built-in contract {@code bridge}: a light client for each other ledger that the governors register. Other contracts
+ * use it through {@link org.tallystick.contract.CallContext#accept(Proven, String, String)}.
+ *
+ * <p>A client trusts the validators of one epoch, for a trusting period after the last block that it has seen. Every valid
+ * proof moves it on, so no account needs a right to relay. A fork freezes it. Only the governors can start a client, thaw
+ * it, or lead it over a recovery. The other ledger must have the consensus engine of this one.
+ */
+public final class BridgeContract extends RecordContract {
+    /** The name under which a genesis lists it. */
+    public static final ContractId ID = new ContractId("bridge");
+
+    /** The version of this behaviour. */
+    public static final int VERSION = 1;
+
+    /** The longest trusting period. */
+    public static final Duration MAX_TRUSTING_PERIOD = Duration.ofDays(366);
+
+    /** The most events that a bookmark lists for another attempt. */
+    public static final int MAX_PARKED = 256;
+
+    // Calls
+
+    /** Stores the file of a checkpoint, which may be too large for a proposal, and answers with its id. Grants no trust. */
+    @AlwaysPossible
+    public record OfferCheckpoint(
+            @MaxBytes(Proven.MAX_PROOF) Bytes file) implements Call<Hash> {}
+
+    /**
+     * For the governors: trusts a checkpoint of another ledger. Replaces the client of that name, also a frozen or expired one.
+     * Events that were accepted stay so.
+     *
+     * @param ledger the name by which contracts know it, with the form of a contract's id
+     * @param checkpoint the id of one that was offered
+     * @param asOf a time at which the checkpoint's validators were in office; not in the future
+     * @param trustingPeriod at most {@link #MAX_TRUSTING_PERIOD}. It cannot extend one that the checkpoint has
+     */
+    @AlwaysPossible
+    public record Register(@MaxBytes(64) String ledger, Hash checkpoint, Instant asOf, Duration trustingPeriod)
+            implements Call<Void> {
+        /** Checks the name. */
+        public Register {
+            ledger = new ContractId(ledger).name();
+        }
+    }
+
+    /** For the governors: ends the trust in a ledger, until they register it again. */
+    @AlwaysPossible
+    public record Freeze(@MaxBytes(64) String ledger) implements Call<Void> {}
+
+    /** Moves a client on by a proof file that begins in its epoch. Many epochs take several calls. */
+    public record Update(
+            @MaxBytes(64) String ledger,
+            @MaxBytes(Proven.MAX_PROOF) Bytes proof) implements Call<Void> {}
+
+    /**
+     * Freezes a client with evidence of a fork: blocks that {@linkplain BlockMark#conflictsWith conflict} with one another,
+     * or with one that the client has recorded.
+     *
+     * @param epoch in which the proofs begin: the client's, or one that it has left less than a trusting period ago
+     */
+    @AlwaysPossible
+    public record ReportFork(
+            @MaxBytes(64) String ledger,
+            long epoch,
+            @MaxItems(2) List<@MaxBytes(Proven.MAX_PROOF) Bytes> proofs) implements Call<Void> {}
+
+    /**
+     * Learns the forms of the events of one version of the other ledger's contract. Does nothing the second time.
+     *
+     * @param parts together a proof file whose only claim is that schema, as {@code ProofRequest.schemas} gives
+     */
+    public record ProveSchema(
+            @MaxBytes(64) String ledger,
+            @MaxBytes(64) String contract,
+            int version,
+            @MaxItems(2) List<@MaxBytes(Proven.MAX_PROOF) Bytes> parts)
+            implements Call<Void> {
+        /** Cuts a proof file into parts. */
+        public static ProveSchema of(String ledger, ContractId contract, int version, Bytes proof) {
+            int cut = Math.min(proof.size(), Proven.MAX_PROOF);
+            List<Bytes> parts = List.of(proof.slice(0, cut), proof.slice(cut, proof.size() - cut));
+            return new ProveSchema(ledger, contract.name(), version, parts);
+        }
+    }
+
+    /**
+     * Verifies an event, and uses it up for the sender. The ledger makes this call for a contract that accepts a
+     * {@link Proven}, with that contract's account as the sender.
+     *
+     * @param contract the one that must have emitted it
+     * @param form see {@link #formOf}
+     * @param data its encoded fields
+     */
+    public record Accept(
+            @MaxBytes(64) String ledger,
+            @MaxBytes(64) String contract,
+            Hash form,
+            @MaxBytes(ContractEvent.MAX_DATA) Bytes data,
+            int index,
+            @MaxBytes(Proven.MAX_PROOF) Bytes proof)
+            implements Call<Void> {}
+
+    /** Notes how far the sender has relayed some routes. Only the sender's own relay reads it. */
+    public record SetBookmark(Hash routes, Bookmark bookmark) implements Call<Void> {}
+
+    // Queries
+
+    /** The client of a ledger. */
+    public record ClientOf(@MaxBytes(64) String ledger) implements Query<Optional<Client>> {}
+
+    /** An epoch of a ledger, from its client's first to its present one. */
+    public record EpochOf(@MaxBytes(64) String ledger, long epoch) implements Query<Optional<Epoch>> {}
+
+    /** Whether a contract of a ledger is proven to have an event of a form. */
+    public record HasForm(
+            @MaxBytes(64) String ledger, @MaxBytes(64) String contract, Hash form) implements Query<Boolean> {}
+
+    /** Whether an event is used up. */
+    public record IsAccepted(Acceptance acceptance) implements Query<Boolean> {}
+
+    /** How far an account has relayed some routes. */
+    public record BookmarkOf(AccountId relay, Hash routes) implements Query<Optional<Bookmark>> {}
+
+    // Events
+
+    /** The governors trust a checkpoint. */
+    public record Registered(@MaxBytes(64) String ledger, Hash chainId, long epoch) implements Event {}
+
+    /** An {@link Update} has succeeded. Other proofs move a client on without this event. */
+    public record Updated(@MaxBytes(64) String ledger, long epoch) implements Event {}
+
+    /** A client is frozen, for a fork or by the governors. */
+    public record Frozen(@MaxBytes(64) String ledger, boolean forked) implements Event {}
+
+    // Reasons
+
+    /** Only the governors can make this call. */
+    public record NotGovernors() implements Reason {}
+
+    /** The checkpoint is unreadable, was not offered, is this ledger's own, or its engine has no light clients. */
+    public record BadCheckpoint() implements Reason {}
+
+    /** The trusting period is out of bounds, has not begun, or is over. */
+    public record BadTrustingPeriod() implements Reason {}
+
+    /** The checkpoint's ledger is registered under another name. */
+    public record RegisteredAs(@MaxBytes(64) String ledger) implements Reason {}
+
+    /** No ledger is registered under the name. */
+    public record UnknownLedger(@MaxBytes(64) String ledger) implements Reason {}
+
+    /** The client is frozen. */
+    public record ClientFrozen(@MaxBytes(64) String ledger) implements Reason {}
+
+    /** The client has seen no block for a trusting period. */
+    public record ClientExpired(@MaxBytes(64) String ledger, Instant trustedUntil) implements Reason {}
+
+    /** A proof does not count. */
+    public record ProofRejected(Fault fault) implements Reason {}
+
+    /** The proofs are valid, and show no conflict. */
+    public record NoFork() implements Reason {}
+
+    /** No proven schema of the contract has an event of this name and form. */
+    public record UnknownForm(
+            @MaxBytes(64) String ledger, @MaxBytes(64) String contract) implements Reason {}
+
+    /** The event is used up. */
+    public record AlreadyAccepted() implements Reason {}
+
+    /** The contract expects the event from another ledger. */
+    public record OtherOrigin() implements Reason {}
+
+    /** The event's field {@code destination} is not this ledger's chain id. */
+    public record OtherDestination() implements Reason {}
+
+    /** What is wrong with a proof. */
+    public enum Fault {
+        /** It is no proof file. */
+        UNREADABLE,
+        /** It is about another ledger than the one that is named. */
+        OTHER_LEDGER,
+        /** It does not begin with the validators that the client trusts; make it again since the client's epoch. */
+        OTHER_EPOCH,
+        /** A certificate, a change of validators or a path of hashes does not verify. */
+        INVALID,
+        /** It leads over a recovery. The governors must register a checkpoint from after it. */
+        RECOVERY,
+        /** It conflicts with a block that the client trusts; see {@link ReportFork}. */
+        CONFLICT,
+        /** Its block is dated too far after this ledger's time. */
+        FROM_THE_FUTURE,
+        /** It claims something else, or more, than the event or schema of the call. */
+        OTHER_CLAIM
+    }
+
+    // State
+
+    /**
+     * The light client of a ledger.
+     *
+     * @param registration counts how often the governors have registered its name, from 1
+     * @param firstEpoch the oldest epoch that is kept for evidence
+     * @param epoch the one whose validators it trusts
+     * @param latest the highest block that it has verified; empty just after a registration
+     * @param trustedUntil the moment from which it is expired
+     */
+    public record Client(
+            Hash chainId,
+            int registration,
+            Duration trustingPeriod,
+            long firstEpoch,
+            long epoch,
+            Optional<BlockMark> latest,
+            Instant trustedUntil,
+            boolean frozen) {}
+
+    /**
+     * An epoch of another ledger.
+     *
+     * @param file of the checkpoint with its validators
+     * @param end present once the client has left it
+     */
+    public record Epoch(Bytes file, Optional<EpochEnd> end) {}
+
+    /** The last block of an epoch, and the time on this ledger at which the client left it. */
+    public record EpochEnd(BlockMark last, Instant leftAt) {}
+
+    /**
+     * What a client remembers of a final block.
+     *
+     * @param config the hash of its epoch's configuration
+     */
+    public record BlockMark(long height, Hash block, Instant time, Hash config, boolean endsEpoch) {
+        /** The mark of a header. */
+        public static BlockMark of(BlockHeader header) {
+            return new BlockMark(
+                    header.height(),
+                    HeaderCodec.hash(header),
+                    Instant.ofEpochMilli(header.timestamp()),
+                    header.configHash(),
+                    !header.nextConfigHash().equals(header.configHash()));
+        }
+
+        /** Whether no chain has both: they differ at one height, the higher is not later, or it outlasts its epoch. */
+        public boolean conflictsWith(BlockMark other) {
+            if (height == other.height) {
+                return !block.equals(other.block);
+            }
+            BlockMark lower = height < other.height ? this : other;
+            BlockMark higher = height < other.height ? other : this;
+            return !higher.time.isAfter(lower.time) || (lower.endsEpoch && lower.config.equals(higher.config));
+        }
+    }
+
+    /**
+     * An event that a contract has used up. It is known by its place, never by its proof, of which there are many.
+     *
+     * @param acceptor the account of the contract; see {@link org.tallystick.codec.AccountCodec#idOf(ContractId)}
+     * @param index of the event in the transaction's receipt
+     */
+    public record Acceptance(AccountId acceptor, Hash chainId, Hash transaction, int index) {}
+
+    /** A relay has handled all events up to this block of the other ledger, but for the parked ones. */
+    public record Bookmark(
+            long height, Hash block, @MaxItems(MAX_PARKED) List<Delivery> parked) {}
+
+    /** An event of the other ledger, and the number of the relay's route that it takes. */
+    public record Delivery(Hash transaction, int index, int route) {}
+
+    record ClientKey(@MaxBytes(64) String ledger) {}
+
+    record EpochKey(@MaxBytes(64) String ledger, long epoch) {}
+
+    /** With the registration, so that what a fork has taught the client ends with that fork. */
+    record ForeignContract(
+            @MaxBytes(64) String ledger,
+            int registration,
+            @MaxBytes(64) String contract) {}
+
+    record SchemaKey(ForeignContract of, int version) {}
+
+    record FormKey(ForeignContract of, Hash form) {}
+
+    record BookmarkKey(AccountId relay, Hash routes) {}
+
+    /** For a typed client and for the schema. It has no engine, so it can register no ledger. */
+    public BridgeContract() {
+        this(parameters -> ProofChecks.NO_ENGINE);
+    }
+
+    /**
+     * As a node runs it.
+     *
+     * @param finality reads the certificates of this ledger's engine, under the other ledger's parameters
+     */
+    public BridgeContract(Function<Parameters, FinalityVerifier> finality) {
+        super(ID.name(), VERSION);
+        labels("en", BridgeLabels.ENGLISH);
+        labels("nl", BridgeLabels.DUTCH);
+        ClientTables tables = new ClientTables(
+                table("clients", ClientKey.class, Client.class),
+                lookup("names", Hash.class, String.class),
+                lookup("offers", Hash.class, Bytes.class),
+                lookup("epochs", EpochKey.class, Epoch.class));
+        ProofChecks checks = new ProofChecks(finality);
+        Registrations registrations = new Registrations(tables, checks);
+        ClientRules clients = new ClientRules(tables, checks);
+        AcceptanceRules events = new AcceptanceRules(
+                tables,
+                clients,
+                lookup("schemas", SchemaKey.class, Long.class),
+                lookup("forms", FormKey.class, String.class),
+                lookup("acceptances", Acceptance.class, Long.class));
+        StateMap<BookmarkKey, Bookmark> bookmarks = lookup("bookmarks", BookmarkKey.class, Bookmark.class);
+
+        call(OfferCheckpoint.class, registrations::offer);
+        act(Register.class, registrations::register);
+        act(Freeze.class, registrations::freeze);
+        act(Update.class, clients::update);
+        act(ReportFork.class, clients::reportFork);
+        act(ProveSchema.class, events::proveSchema);
+        act(Accept.class, events::accept);
+        act(
+                SetBookmark.class,
+                (call, context) ->
+                        bookmarks.put(context, new BookmarkKey(context.sender(), call.routes()), call.bookmark()));
+        query(ClientOf.class, (query, state) -> tables.find(state, query.ledger()));
+        query(EpochOf.class, (query, state) -> tables.findEpoch(state, query.ledger(), query.epoch()));
+        query(HasForm.class, events::hasForm);
+        query(IsAccepted.class, events::isAccepted);
+        query(BookmarkOf.class, (query, state) -> bookmarks.get(state, new BookmarkKey(query.relay(), query.routes())));
+    }
+
+    /** The hash of an event's form: its name, and the names, types, limits and units of its fields. */
+    public static Hash formOf(RecordType event) {
+        return Sha256.hash(EventForm.encode(event));
+    }
+}

@@ -1,0 +1,74 @@
+package org.tallystick.bridge;
+
+import java.util.Optional;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.BridgeContract.ClientExpired;
+import org.tallystick.bridge.BridgeContract.ClientFrozen;
+import org.tallystick.bridge.BridgeContract.ClientKey;
+import org.tallystick.bridge.BridgeContract.Epoch;
+import org.tallystick.bridge.BridgeContract.EpochKey;
+import org.tallystick.bridge.BridgeContract.Frozen;
+import org.tallystick.bridge.BridgeContract.UnknownLedger;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The state of the light clients.
+ *
+ * @param names of the registered ledgers by chain id, so that none has two clients
+ * @param offers files of checkpoints by their ids
+ */
+record ClientTables(
+        StateMap<ClientKey, Client> clients,
+        StateMap<Hash, String> names,
+        StateMap<Hash, Bytes> offers,
+        StateMap<EpochKey, Epoch> epochs) {
+
+    Optional<Client> find(StateReader state, String ledger) {
+        return clients.get(state, new ClientKey(ledger));
+    }
+
+    Client known(StateReader state, String ledger) throws ContractRevert {
+        return find(state, ledger).orElseThrow(() -> new ContractRevert(new UnknownLedger(ledger)));
+    }
+
+    /** The client, if it is neither frozen nor expired. */
+    Client active(CallContext context, String ledger) throws ContractRevert {
+        Client client = known(context, ledger);
+        ProofChecks.require(!client.frozen(), new ClientFrozen(ledger));
+        ProofChecks.require(
+                context.timestamp().isBefore(client.trustedUntil()), new ClientExpired(ledger, client.trustedUntil()));
+        return client;
+    }
+
+    void put(CallContext context, String ledger, Client client) {
+        clients.put(context, new ClientKey(ledger), client);
+    }
+
+    /** An epoch of the present registration; rows that an earlier one has left behind do not count. */
+    Optional<Epoch> findEpoch(StateReader state, String ledger, long epoch) {
+        return find(state, ledger)
+                .filter(client -> client.firstEpoch() <= epoch && epoch <= client.epoch())
+                .flatMap(client -> epochs.get(state, new EpochKey(ledger, epoch)));
+    }
+
+    void freeze(CallContext context, String ledger, Client client, boolean forked) {
+        put(
+                context,
+                ledger,
+                new Client(
+                        client.chainId(),
+                        client.registration(),
+                        client.trustingPeriod(),
+                        client.firstEpoch(),
+                        client.epoch(),
+                        client.latest(),
+                        client.trustedUntil(),
+                        true));
+        context.emit(new Frozen(ledger, forked));
+    }
+}

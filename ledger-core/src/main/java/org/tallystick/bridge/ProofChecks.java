@@ -1,0 +1,117 @@
+package org.tallystick.bridge;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.tallystick.bridge.BridgeContract.BadCheckpoint;
+import org.tallystick.bridge.BridgeContract.BlockMark;
+import org.tallystick.bridge.BridgeContract.Fault;
+import org.tallystick.bridge.BridgeContract.ProofRejected;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Reason;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.spi.consensus.FinalityVerifier;
+
+/** Runs the {@link LightClient} inside a call: with the call's metered signature checks, and with reverts for verdicts. */
+record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
+    static final FinalityVerifier NO_ENGINE = new FinalityVerifier() {
+        @Override
+        public boolean isFinal(
+                Hash chainId,
+                ValidatorSet validators,
+                BlockHeader header,
+                Hash hash,
+                Bytes certificate,
+                SignatureVerifier signatures) {
+            return false;
+        }
+
+        @Override
+        public boolean supportsLightClients() {
+            return false;
+        }
+    };
+
+    static Checkpoint checkpoint(Bytes file) throws ContractRevert {
+        try {
+            return Checkpoint.read(file);
+        } catch (MalformedException e) {
+            throw new ContractRevert(new BadCheckpoint());
+        }
+    }
+
+    /** Reads a proof file, and verifies nothing. */
+    static Proof read(Bytes file) throws ContractRevert {
+        try {
+            return Proof.read(file);
+        } catch (MalformedException e) {
+            throw new ContractRevert(new ProofRejected(Fault.UNREADABLE));
+        }
+    }
+
+    boolean canFollow(Checkpoint checkpoint) {
+        try {
+            return finality.apply(checkpoint.config().parameters()).supportsLightClients();
+        } catch (IllegalArgumentException settingsOfAnotherEngine) {
+            return false;
+        }
+    }
+
+    /** Verifies a proof at the block's time. Accepts no recovery. */
+    VerificationResult.Verified verify(CallContext context, Checkpoint trusted, Proof proof) throws ContractRevert {
+        VerificationResult result = LightClient.at(trusted, finality)
+                .at(context.timestamp())
+                .with((key, message, signature) -> context.verify(key, Bytes.wrap(message), signature))
+                .verify(proof);
+        if (result instanceof VerificationResult.Rejected rejected) {
+            throw new ContractRevert(new ProofRejected(faultOf(rejected.reason())));
+        }
+        return (VerificationResult.Verified) result;
+    }
+
+    private static Fault faultOf(VerificationResult.Reason reason) {
+        return switch (reason) {
+            case OTHER_LEDGER -> Fault.OTHER_LEDGER;
+            case NOT_FROM_HERE -> Fault.OTHER_EPOCH;
+            case RECOVERY_NOT_ACCEPTED -> Fault.RECOVERY;
+            case CONTRADICTION -> Fault.CONFLICT;
+            case FROM_THE_FUTURE -> Fault.FROM_THE_FUTURE;
+            default -> Fault.INVALID;
+        };
+    }
+
+    /** All blocks of a proof. The first is one that the validators of its first epoch have certified. */
+    static List<BlockMark> blocksOf(Proof proof) {
+        List<BlockMark> blocks = new ArrayList<>();
+        proof.steps().forEach(step -> blocks.add(BlockMark.of(step.last())));
+        blocks.add(BlockMark.of(proof.attested()));
+        proof.ancestor().ifPresent(ancestor -> blocks.add(BlockMark.of(ancestor.header())));
+        return blocks;
+    }
+
+    /** Whether any two blocks conflict. The size of a call keeps them below 250. */
+    static boolean isFork(List<BlockMark> blocks) {
+        return blocks.stream().anyMatch(block -> blocks.stream().anyMatch(block::conflictsWith));
+    }
+
+    static void require(boolean holds, Reason otherwise) throws ContractRevert {
+        if (!holds) {
+            throw new ContractRevert(otherwise);
+        }
+    }
+
+    static void require(boolean holds, Fault otherwise) throws ContractRevert {
+        require(holds, new ProofRejected(otherwise));
+    }
+}

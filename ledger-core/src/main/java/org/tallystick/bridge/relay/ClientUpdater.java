@@ -1,0 +1,135 @@
+package org.tallystick.bridge.relay;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.LedgerState;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.BlockMark;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.BridgeContract.Epoch;
+import org.tallystick.bridge.BridgeContract.EpochEnd;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.EpochTransition;
+import org.tallystick.proof.Proof;
+
+/** Keeps the target's light client of the source current, and watches it for a fork. Methods block. */
+record ClientUpdater(RelayTarget target) {
+    /** Moves the client on after a change of validators, or when a third of its trusting period has passed. */
+    Client update(RelaySource source) {
+        Client client = target.client();
+        if (client.latest().filter(latest -> contradicts(source, latest)).isPresent()) {
+            reportFork(source, client);
+        }
+        long head = source.height();
+        Instant due = client.trustedUntil()
+                .minus(client.trustingPeriod().multipliedBy(2).dividedBy(3));
+        boolean isWanted = source.ledger().config().epoch() > client.epoch()
+                || target.ledger().now().isAfter(due);
+        if (!isWanted || head <= client.latest().map(BlockMark::height).orElse(0L)) {
+            return client;
+        }
+        ProofResult whole = source.prove(ProofRequest.block(head), client.epoch());
+        if (whole instanceof ProofResult.NotFinalYet) {
+            return client; // the registered epoch has no block yet
+        }
+        for (Bytes piece : pieces(whole.resultOrThrow(), target.maxProofBytes())) {
+            target.call(new BridgeContract.Update(target.sourceName(), piece));
+        }
+        return target.client();
+    }
+
+    /** Cuts a proof into files that lead from epoch to epoch. Each but the last ends with the block that the next begins with. */
+    static List<Bytes> pieces(Proof whole, int maxBytes) {
+        List<Bytes> pieces = new ArrayList<>();
+        int steps = whole.steps().size();
+        int from = 0;
+        do {
+            int to = Math.min(from + 1, steps);
+            while (to < steps && piece(whole, from, to + 1).size() <= maxBytes) {
+                to++;
+            }
+            Bytes piece = piece(whole, from, to);
+            if (piece.size() > maxBytes) {
+                throw new LedgerException("that ledger has too many validators: the proof of one change takes "
+                        + piece.size() + " bytes, and a call here can have " + maxBytes);
+            }
+            pieces.add(piece);
+            from = to;
+        } while (from < steps);
+        return pieces;
+    }
+
+    private static Bytes piece(Proof whole, int from, int to) {
+        List<EpochTransition> steps = whole.steps().subList(from, to);
+        if (to == whole.steps().size()) {
+            return new Proof(steps, whole.attested(), whole.certificate(), Optional.empty(), List.of()).toBytes();
+        }
+        EpochTransition next = whole.steps().get(to);
+        return new Proof(steps, next.last(), next.certificate(), Optional.empty(), List.of()).toBytes();
+    }
+
+    /** Whether the source's chain cannot have a block. One above its head is judged by the head. */
+    private static boolean contradicts(RelaySource source, BlockMark trusted) {
+        long head = source.height();
+        if (trusted.height() <= head) {
+            return source.blockHash(trusted.height())
+                    .filter(hash -> !hash.equals(trusted.block()))
+                    .isPresent();
+        }
+        return source.block(head)
+                .filter(block -> BlockMark.of(block.block().header()).conflictsWith(trusted))
+                .isPresent();
+    }
+
+    /** The evidence begins in the first epoch of which the client has a false block, as its validators are still the true ones. */
+    private void reportFork(RelaySource source, Client client) {
+        for (long epoch = client.firstEpoch(); epoch <= client.epoch(); epoch++) {
+            BlockMark trusted = target.ask(new BridgeContract.EpochOf(target.sourceName(), epoch))
+                    .flatMap(Epoch::end)
+                    .map(EpochEnd::last)
+                    .or(client::latest)
+                    .orElseThrow();
+            if (contradicts(source, trusted)) {
+                ProofRequest own = ProofRequest.block(Math.min(trusted.height(), source.height()));
+                Bytes evidence = source.prove(own, epoch).resultOrThrow().toBytes();
+                target.call(new BridgeContract.ReportFork(target.sourceName(), epoch, List.of(evidence)));
+                throw new LedgerException("that ledger has forked at or below block " + trusted.height());
+            }
+        }
+    }
+
+    /** Proves the schema of the source's version that has a route's event in the target's form, unless that is proven. */
+    void proveForm(RelaySource source, RelayRoute route) {
+        ContractId emitter = route.names().emitter();
+        if (target.ask(new BridgeContract.HasForm(target.sourceName(), emitter.name(), route.formHash()))) {
+            return;
+        }
+        int version = versionWithForm(source.ledger().state(), route);
+        ProofRequest schema = ProofRequest.ledgerValue(StateKeys.schema(emitter, version));
+        Bytes proof = source.prove(schema, target.client()).resultOrThrow().toBytes();
+        target.call(BridgeContract.ProveSchema.of(target.sourceName(), emitter, version, proof));
+    }
+
+    private static int versionWithForm(LedgerState source, RelayRoute route) {
+        ContractId emitter = route.names().emitter();
+        for (Versions.InForce version : RelaySource.await(source.versions(emitter))) {
+            boolean hasForm = RelaySource.await(source.schema(emitter, version.version())).stream()
+                    .flatMap(schema -> schema.events().stream())
+                    .anyMatch(event -> BridgeContract.formOf(event).equals(route.formHash()));
+            if (hasForm) {
+                return version.version();
+            }
+        }
+        throw new LedgerException("no version of its contract " + emitter + " has the event "
+                + route.form().name() + " in the form that " + route.names().acceptor()
+                + " expects here; compile that against the same record");
+    }
+}

@@ -1,0 +1,73 @@
+package org.tallystick.bridge.relay;
+
+import java.util.List;
+import java.util.Map;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Outcome;
+import org.tallystick.schema.SchemaDecoder;
+
+/**
+ * What became of an attempt to deliver an event.
+ *
+ * @param problem for people; empty if there is none
+ */
+record DeliveryOutcome(Kind kind, String problem) {
+    /** The reverts that say nothing about the event, as {@code contract code}: any other event would meet them too. */
+    private static final List<String> COMMON_REVERTS = List.of(
+            "access Stopped",
+            "bridge ClientExpired",
+            "bridge ClientFrozen",
+            "bridge ProofRejected",
+            "members StateQuotaExceeded");
+
+    enum Kind {
+        DELIVERED,
+        /** The contract had accepted it already, or it is for another ledger. */
+        REDUNDANT,
+        /** The problem is this event's own, so it is parked and the others go on. */
+        REFUSED,
+        /** The source's node no longer has its block. */
+        PRUNED,
+        /** The problem holds up all events, or the outcome is not known. */
+        BLOCKED
+    }
+
+    static DeliveryOutcome of(Kind kind) {
+        return new DeliveryOutcome(kind, "");
+    }
+
+    /** Judges a result; {@code schemas} are the target's, for the words of a revert. */
+    static DeliveryOutcome of(SubmitResult result, Map<String, SchemaDecoder> schemas) {
+        if (result instanceof SubmitResult.Rejected rejected) {
+            Rejection.Reason reason = rejected.rejection().reason();
+            boolean isOwn = reason == Rejection.Reason.BAD_CALL || reason == Rejection.Reason.TOO_LARGE;
+            return new DeliveryOutcome(
+                    isOwn ? Kind.REFUSED : Kind.BLOCKED, rejected.rejection().message());
+        }
+        if (!(result instanceof SubmitResult.Final ended)) {
+            return new DeliveryOutcome(Kind.BLOCKED, "a call has not become final: " + result);
+        }
+        Outcome outcome = ended.receipt().outcome();
+        if (outcome instanceof Outcome.Failed failed) {
+            return new DeliveryOutcome(Kind.REFUSED, "the call has failed: " + failed.cause());
+        }
+        return outcome instanceof Outcome.Reverted reverted ? of(reverted, schemas) : of(Kind.DELIVERED);
+    }
+
+    private static DeliveryOutcome of(Outcome.Reverted reverted, Map<String, SchemaDecoder> schemas) {
+        String code = reverted.contract().name() + " " + reverted.code();
+        if (code.equals("bridge AlreadyAccepted")) {
+            return of(Kind.REDUNDANT);
+        }
+        Kind kind = COMMON_REVERTS.contains(code) ? Kind.BLOCKED : Kind.REFUSED;
+        SchemaDecoder decoder = schemas.get(reverted.contract().name());
+        try {
+            return new DeliveryOutcome(
+                    kind, decoder == null ? code : decoder.schema().describe(reverted, "en"));
+        } catch (MalformedException noRecord) {
+            return new DeliveryOutcome(kind, code);
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package org.tallystick.bridge.relay;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.Acceptance;
+import org.tallystick.bridge.BridgeContract.Bookmark;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.BridgeContract.Delivery;
+import org.tallystick.bridge.relay.DeliveryOutcome.Kind;
+import org.tallystick.bridge.relay.RelayStatus.Concern;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.Proven;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.Receipt;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+
+/**
+ * Finds the events of some routes in the source's blocks, and delivers them. For one thread at a time; blocks.
+ *
+ * <p>Every event up to the position is accepted, parked or given up. The position moves only after that is known, and the
+ * bookmark on the target never runs ahead of it. So a crash repeats work, and loses none.
+ */
+final class EventCarrier {
+    /** How many calls are under way at once. A round reads no further block once it has found as many events. */
+    private static final int WINDOW = 64;
+
+    /** The most blocks of a round, and the most between two bookmarks. */
+    private static final int MAX_BLOCKS = 1_000;
+
+    /** The genesis block has no events. */
+    private static final Position START = new Position(0, Hash.ZERO);
+
+    private final RelayTarget target;
+    private final RelayStatus status;
+    private final ParkedEvents parked = new ParkedEvents();
+    private Hash routesId = Hash.ZERO;
+    private Optional<Bookmark> saved = Optional.empty();
+    private Position position = START;
+    private int window = 1; // one call tries the way, at the start and after a problem of all events
+
+    /** The last block that is handled; its hash is zero where none is known. */
+    private record Position(long height, Hash block) {}
+
+    EventCarrier(RelayTarget target, RelayStatus status) {
+        this.target = target;
+        this.status = status;
+    }
+
+    /**
+     * Delivers the parked events that are due, and those of some new blocks.
+     *
+     * @param prepare makes sure that the target knows the form of a route's event
+     * @return how long until there is more to do, if no block comes
+     */
+    Duration carry(RelaySource source, List<RelayRoute> routes, Consumer<RelayRoute> prepare) {
+        resume(source, routes);
+        List<Delivery> events = new ArrayList<>(parked.dueAt(now()));
+        int retried = events.size();
+        long head = source.height();
+        Position reached = position;
+        try {
+            while (reached.height() < Math.min(head, position.height() + MAX_BLOCKS)
+                    && events.size() - retried < WINDOW) {
+                long next = reached.height() + 1;
+                FinalBlock block = source.block(next)
+                        .orElseThrow(() -> new LedgerException("block " + next + " of that ledger is not here"));
+                collect(block, routes, events);
+                reached = new Position(next, block.hash());
+            }
+            events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
+            deliverAll(source, routes, events);
+            position = reached;
+            save(events.size() > retried);
+        } finally {
+            report(head);
+        }
+        return position.height() < head
+                ? Duration.ZERO
+                : parked.nextAttempt()
+                        .map(at -> at.isAfter(now()) ? Duration.between(now(), at) : Duration.ZERO)
+                        .orElse(BridgeContract.MAX_TRUSTING_PERIOD);
+    }
+
+    /** The bookmark counts if it is not the last that was seen: at the start, and after a recovery of the target. */
+    private void resume(RelaySource source, List<RelayRoute> routes) {
+        Hash id = idOf(source.ledger().chainId(), routes);
+        Optional<Bookmark> stored = target.ask(new BridgeContract.BookmarkOf(target.account(), id));
+        if (!id.equals(routesId) || !stored.equals(saved)) {
+            routesId = id;
+            saved = stored;
+            position = stored.map(mark -> new Position(mark.height(), mark.block()))
+                    .orElse(START);
+            List<Delivery> listed = stored.map(Bookmark::parked).orElse(List.of());
+            parked.replaceBy(
+                    listed.stream()
+                            .filter(event -> event.route() >= 0 && event.route() < routes.size())
+                            .toList(),
+                    now());
+        }
+        Hash known = position.block();
+        if (!known.equals(Hash.ZERO)
+                && source.blockHash(position.height())
+                        .filter(hash -> !hash.equals(known))
+                        .isPresent()) {
+            position = START; // a recovery of the source has replaced that block
+        }
+        long firstKept = source.ledger().chain().firstKept();
+        if (position.height() + 1 < firstKept) {
+            status.warn(
+                    Concern.PRUNED,
+                    "has skipped blocks " + (position.height() + 1) + " to " + (firstKept - 1) + ", which this node"
+                            + " does not keep. Run a relay with another account on a node that keeps them.");
+            position = new Position(firstKept - 1, Hash.ZERO);
+        }
+    }
+
+    private static Hash idOf(Hash source, List<RelayRoute> routes) {
+        CanonicalWriter out = new CanonicalWriter(256).hash(source);
+        for (RelayRoute route : routes) {
+            RelayRoute.Names names = route.names();
+            out.text(names.emitter().name()).text(names.acceptor().name()).text(names.call());
+        }
+        return Sha256.hash(out.toBytes());
+    }
+
+    private void collect(FinalBlock block, List<RelayRoute> routes, List<Delivery> events) {
+        Hash here = target.ledger().chainId();
+        for (Receipt receipt : block.receipts()) {
+            for (int index = 0; index < receipt.events().size(); index++) {
+                for (int route = 0; route < routes.size(); route++) {
+                    Delivery event = new Delivery(receipt.transactionId(), index, route);
+                    if (routes.get(route).takes(receipt.events().get(index), here) && !parked.contains(event)) {
+                        events.add(event);
+                    }
+                }
+            }
+        }
+    }
+
+    private void deliverAll(RelaySource source, List<RelayRoute> routes, List<Delivery> events) {
+        int done = 0;
+        while (done < events.size()) {
+            Client client = target.client();
+            Map<Delivery, CompletableFuture<DeliveryOutcome>> underWay = new LinkedHashMap<>();
+            for (Delivery event : events.subList(done, Math.min(done + window, events.size()))) {
+                underWay.put(event, send(source, client, routes.get(event.route()), event));
+            }
+            done += window;
+            window = 1;
+            List<String> blocked = new ArrayList<>();
+            underWay.forEach((event, outcome) -> note(event, RelaySource.await(outcome), blocked));
+            if (!blocked.isEmpty()) {
+                throw new LedgerException(blocked.get(0));
+            }
+            window = WINDOW;
+        }
+    }
+
+    private CompletableFuture<DeliveryOutcome> send(
+            RelaySource source, Client client, RelayRoute route, Delivery event) {
+        Acceptance acceptance = new Acceptance(
+                AccountCodec.idOf(route.names().acceptor()), client.chainId(), event.transaction(), event.index());
+        if (target.ask(new BridgeContract.IsAccepted(acceptance))) {
+            return CompletableFuture.completedFuture(DeliveryOutcome.of(Kind.REDUNDANT));
+        }
+        ProofResult result = source.prove(ProofRequest.receipt(event.transaction()), client);
+        if (result instanceof ProofResult.Pruned pruned) {
+            return settled(Kind.PRUNED, pruned.message());
+        } else if (result instanceof ProofResult.Unknown unknown) {
+            return settled(Kind.REFUSED, unknown.message()); // this node may be behind the one that parked it
+        }
+        Proof proof = result.resultOrThrow();
+        List<ContractEvent> emitted =
+                ((Claim.Ended) proof.claims().get(0)).receipt().events();
+        Bytes file = proof.toBytes();
+        if (file.size() > Proven.MAX_PROOF) {
+            return settled(Kind.REFUSED, "its proof has " + file.size() + " bytes, more than " + Proven.MAX_PROOF);
+        } else if (event.index() < 0
+                || event.index() >= emitted.size()
+                || !route.takes(emitted.get(event.index()), target.ledger().chainId())) {
+            return settled(Kind.REDUNDANT, ""); // a later version of the target reads that it is for another ledger
+        }
+        Bytes call = route.encode(target.sourceName(), emitted.get(event.index()), event.index(), file);
+        return target.send(route.names().acceptor(), call)
+                .thenApply(
+                        sent -> DeliveryOutcome.of(sent, target.ledger().state().schemas()));
+    }
+
+    private static CompletableFuture<DeliveryOutcome> settled(Kind kind, String problem) {
+        return CompletableFuture.completedFuture(new DeliveryOutcome(kind, problem));
+    }
+
+    private void note(Delivery event, DeliveryOutcome outcome, List<String> blocked) {
+        switch (outcome.kind()) {
+            case DELIVERED -> {
+                parked.remove(event);
+                status.countDelivered();
+            }
+            case REDUNDANT -> parked.remove(event);
+            case REFUSED ->
+                parked.park(event, outcome.problem(), now())
+                        .ifPresent(oldest -> status.countGivenUp(describe(oldest), "too many events are parked"));
+            case PRUNED -> {
+                parked.remove(event);
+                status.countGivenUp(describe(event), outcome.problem());
+            }
+            case BLOCKED -> blocked.add(outcome.problem());
+        }
+    }
+
+    /** Blocks without events are cheap to read again, so they get a bookmark only now and then. */
+    private void save(boolean hasHandledEvents) {
+        Bookmark bookmark = new Bookmark(position.height(), position.block(), parked.all());
+        if (hasHandledEvents
+                || !bookmark.parked().equals(saved.map(Bookmark::parked).orElse(List.of()))
+                || position.height() >= saved.map(Bookmark::height).orElse(0L) + MAX_BLOCKS) {
+            target.call(new BridgeContract.SetBookmark(routesId, bookmark));
+            saved = Optional.of(bookmark);
+        }
+    }
+
+    private void report(long head) {
+        List<Delivery> waiting = parked.all();
+        status.setBacklog(Math.max(0, head - position.height()), waiting.size());
+        if (waiting.isEmpty()) {
+            status.clear(Concern.PARKED);
+        } else {
+            status.warn(
+                    Concern.PARKED,
+                    "has parked events, " + waiting.size()
+                            + " in all, and tries them again. Remove the cause. The oldest" + " is "
+                            + describe(waiting.get(0)) + ": " + parked.problemOf(waiting.get(0)));
+        }
+    }
+
+    private static String describe(Delivery event) {
+        return "event " + event.index() + " of transaction " + event.transaction();
+    }
+
+    private Instant now() {
+        return target.ledger().now();
+    }
+}

@@ -1,0 +1,93 @@
+package org.tallystick.bridge.relay;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.relay.RelayStatus.Concern;
+import org.tallystick.model.LedgerException;
+
+/** One round of a relay's work, which may be repeated or cut off at any point. For one thread at a time; blocks. */
+final class RelayRound {
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    private static final Duration MIN_REFRESH_PAUSE = Duration.ofSeconds(1);
+
+    private final String sourceName;
+    private final RelayTarget target;
+    private final List<Function<Ledger, RelayRoute.Names>> routeNames;
+    private final RelayStatus status;
+    private final ClientUpdater updater;
+    private final EventCarrier carrier;
+
+    RelayRound(
+            String sourceName,
+            Ledger target,
+            AccountClient account,
+            List<Function<Ledger, RelayRoute.Names>> routeNames,
+            RelayStatus status) {
+        this.sourceName = sourceName;
+        this.target = new RelayTarget(target, account, sourceName);
+        this.routeNames = routeNames;
+        this.status = status;
+        this.updater = new ClientUpdater(this.target);
+        this.carrier = new EventCarrier(this.target, status);
+    }
+
+    long transactionsSent() {
+        return target.transactionsSent();
+    }
+
+    /**
+     * Does what there is to do, or a bounded part of it.
+     *
+     * @return how long the next round can wait if no block comes
+     * @throws LedgerException when something holds up all events, with the remedy
+     */
+    Duration run(Ledger sourceLedger) {
+        RelaySource source = new RelaySource(sourceLedger);
+        requireSameLedger(sourceLedger, target.client());
+        Client client = updater.update(source);
+        warnOfExpiry(client);
+        List<RelayRoute> routes = routeNames.stream()
+                .map(names -> RelayRoute.of(
+                        names.apply(target.ledger()), target.ledger().state().schemas()))
+                .toList();
+        Duration pause = client.trustingPeriod().dividedBy(10);
+        pause = pause.compareTo(MIN_REFRESH_PAUSE) < 0 ? MIN_REFRESH_PAUSE : shorter(pause, MAX_PAUSE);
+        if (!routes.isEmpty()) {
+            pause = shorter(pause, carrier.carry(source, routes, route -> updater.proveForm(source, route)));
+        }
+        return pause;
+    }
+
+    private void requireSameLedger(Ledger source, Client client) {
+        if (!client.chainId().equals(source.chainId())) {
+            throw new LedgerException("the governors have registered the chain " + client.chainId() + " as "
+                    + sourceName + ", but the relay was given the chain " + source.chainId());
+        }
+        String engine = target.ledger().genesis().engine();
+        if (!source.genesis().engine().equals(engine)) {
+            throw new LedgerException("that ledger has the engine "
+                    + source.genesis().engine() + ", and this one can verify only certificates of " + engine);
+        }
+    }
+
+    private void warnOfExpiry(Client client) {
+        status.setTrustedUntil(client.trustedUntil());
+        Duration left = Duration.between(target.ledger().now(), client.trustedUntil());
+        if (left.compareTo(client.trustingPeriod().dividedBy(3)) < 0) {
+            status.warn(
+                    Concern.EXPIRING,
+                    "has no recent block to renew the trust with, which ends at " + client.trustedUntil()
+                            + ". Make any call on that ledger, and give it a heartbeat.");
+        } else {
+            status.clear(Concern.EXPIRING);
+        }
+    }
+
+    private static Duration shorter(Duration first, Duration second) {
+        return first.compareTo(second) < 0 ? first : second;
+    }
+}

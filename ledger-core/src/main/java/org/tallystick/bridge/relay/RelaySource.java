@@ -1,0 +1,80 @@
+package org.tallystick.bridge.relay;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.bridge.BridgeContract.BlockMark;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Proof;
+
+/** The ledger that a relay reads. Methods block, and throw {@link LedgerException}. */
+record RelaySource(Ledger ledger) {
+    /** Twice the validity of a call, after which its future has an outcome. */
+    private static final long MAX_WAIT_SECONDS = 120;
+
+    /** Waits for an answer of either ledger. */
+    static <T> T await(CompletableFuture<T> answer) {
+        try {
+            return answer.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerException("it is being closed", e);
+        } catch (ExecutionException e) {
+            throw new LedgerException(String.valueOf(e.getCause().getMessage()), e.getCause());
+        } catch (TimeoutException e) {
+            throw new LedgerException("a node has not answered for " + MAX_WAIT_SECONDS + " s", e);
+        }
+    }
+
+    long height() {
+        return ledger.head().height();
+    }
+
+    Optional<Hash> blockHash(long height) {
+        return await(ledger.chain().blockHash(height));
+    }
+
+    Optional<FinalBlock> block(long height) {
+        return await(ledger.chain().block(height));
+    }
+
+    /** A proof that begins in an epoch. */
+    ProofResult prove(ProofRequest request, long epoch) {
+        return await(ledger.prove(request.since(epoch)));
+    }
+
+    /** A proof that a client accepts. Once it knows the last block of its epoch, only that block can vouch for earlier ones. */
+    ProofResult prove(ProofRequest request, Client client) {
+        ProofResult result = prove(request, client.epoch());
+        long end = client.latest()
+                .filter(BlockMark::endsEpoch)
+                .map(BlockMark::height)
+                .orElse(0L);
+        if (!(result instanceof ProofResult.Made made)
+                || made.proof().attested().height() >= end) {
+            return result;
+        }
+        BlockHeader subject = made.proof().subject();
+        Proof last = prove(ProofRequest.block(end), client.epoch()).resultOrThrow();
+        Optional<List<Hash>> path = await(ledger.chain().historyPath(subject.height(), end));
+        if (path.isEmpty()) {
+            return new ProofResult.Pruned("the history up to block " + subject.height() + " is not kept here");
+        }
+        return new ProofResult.Made(new Proof(
+                List.of(),
+                last.attested(),
+                last.certificate(),
+                Optional.of(new Proof.Ancestor(subject, path.get())),
+                made.proof().claims()));
+    }
+}

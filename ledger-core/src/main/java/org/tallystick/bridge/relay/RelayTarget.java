@@ -1,0 +1,86 @@
+package org.tallystick.bridge.relay;
+
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Proven;
+import org.tallystick.contract.Query;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerException;
+
+/** The ledger that a relay writes to. For one thread at a time. Methods block, and throw {@link LedgerException}. */
+final class RelayTarget {
+    /** What a transaction takes beside a proof, with room to spare. */
+    private static final int TRANSACTION_OVERHEAD = 1_024;
+
+    private final Ledger ledger;
+    private final AccountClient account;
+    private final String sourceName;
+    private long sent;
+
+    RelayTarget(Ledger ledger, AccountClient account, String sourceName) {
+        this.ledger = ledger;
+        this.account = account;
+        this.sourceName = sourceName;
+    }
+
+    Ledger ledger() {
+        return ledger;
+    }
+
+    AccountId account() {
+        return account.id();
+    }
+
+    /** The name by which this ledger knows the source. */
+    String sourceName() {
+        return sourceName;
+    }
+
+    long transactionsSent() {
+        return sent;
+    }
+
+    /** The most bytes of a proof that a call can have here. */
+    int maxProofBytes() {
+        return Math.min(Proven.MAX_PROOF, ledger.config().parameters().maxTransactionBytes() - TRANSACTION_OVERHEAD);
+    }
+
+    /** The light client of the source, which is neither frozen nor expired. */
+    Client client() {
+        if (!ledger.state().schemas().containsKey(BridgeContract.ID.name())) {
+            throw new LedgerException("this ledger lacks the contract bridge; its governors can release it");
+        }
+        String remedy = "; the governors must register a recent checkpoint of it with bridge Register";
+        Client client = ask(new BridgeContract.ClientOf(sourceName))
+                .orElseThrow(() -> new LedgerException("that ledger is not registered here" + remedy));
+        if (client.frozen()) {
+            throw new LedgerException("the light client of that ledger is frozen" + remedy);
+        } else if (!ledger.now().isBefore(client.trustedUntil())) {
+            throw new LedgerException("the trust in that ledger ended at " + client.trustedUntil() + remedy);
+        }
+        return client;
+    }
+
+    <R> R ask(Query<R> query) {
+        return ledger.state().queryHere(query);
+    }
+
+    /** Makes a call that must succeed. */
+    void call(Call<?> call) {
+        sent++;
+        RelaySource.await(account.call(call)).resultOrThrow();
+    }
+
+    /** Sends a call, and does not wait for it. */
+    CompletableFuture<SubmitResult> send(ContractId contract, Bytes call) {
+        sent++;
+        return account.call(contract, call);
+    }
+}

@@ -1,0 +1,61 @@
+package org.tallystick.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.example.post.Archive;
+import org.example.post.Inbox;
+import org.example.post.Outbox;
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.BridgeContract.Fault;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Proven;
+import org.tallystick.contract.Reason;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ForeignLedger;
+
+/** A ledger with an inbox, loaded from its class files, that follows the ledger {@code delft}. */
+abstract class BridgeBench {
+    final ContractBench bench = new ContractBench(new Inbox(), new Archive());
+    final AccountId relay = bench.account("relay");
+    ForeignLedger delft;
+
+    @BeforeEach
+    void registerDelft() throws ContractRevert {
+        delft = ForeignLedger.of(bench, relay, "delft", new Outbox());
+    }
+
+    static Outbox.Sent letter(long number) {
+        return new Outbox.Sent(ContractBench.CHAIN, number);
+    }
+
+    static Proven<Outbox.Sent> withProof(Proven<Outbox.Sent> letter, Bytes proof) {
+        return new Proven<>(letter.ledger(), letter.event(), letter.index(), proof);
+    }
+
+    void receive(Proven<Outbox.Sent> letter) throws ContractRevert {
+        bench.call(relay, new Inbox.Receive(letter));
+    }
+
+    void update(ForeignLedger from) throws ContractRevert {
+        bench.call(relay, new BridgeContract.Update("delft", from.proveLastBlock(client().epoch())));
+    }
+
+    Client client() throws ContractRevert {
+        return bench.query(new BridgeContract.ClientOf("delft")).orElseThrow();
+    }
+
+    static void assertReverts(Reason reason, ThrowingCallable call) {
+        ContractRevert revert = catchThrowableOfType(ContractRevert.class, call);
+        assertThat(revert).as("a revert with %s", reason).isNotNull();
+        assertThat(revert.reason()).contains(reason);
+    }
+
+    static void assertRejected(Fault fault, ThrowingCallable call) {
+        assertReverts(new BridgeContract.ProofRejected(fault), call);
+    }
+}

@@ -1,0 +1,205 @@
+package org.tallystick.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.example.post.Outbox;
+import org.junit.jupiter.api.Test;
+import org.tallystick.bridge.BridgeContract.BlockMark;
+import org.tallystick.bridge.BridgeContract.ClientFrozen;
+import org.tallystick.bridge.BridgeContract.EpochOf;
+import org.tallystick.bridge.BridgeContract.Fault;
+import org.tallystick.bridge.BridgeContract.ReportFork;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Proven;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.Proof;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ForeignLedger;
+
+class ClientRulesTest extends BridgeBench {
+    private static final Duration MOST_OF_THE_PERIOD = ForeignLedger.TRUSTING_PERIOD.minusDays(1);
+
+    private void report(long epoch, Bytes... proofs) throws ContractRevert {
+        bench.call(relay, new ReportFork("delft", epoch, List.of(proofs)));
+    }
+
+    @Test
+    void theNewValidatorsVouchForOldEventsAndTheRetiredOnesForNothing() throws Exception {
+        Proven<Outbox.Sent> old = delft.emit(letter(1));
+        ForeignLedger retired = delft.fork();
+        delft.changeValidators();
+        delft.changeValidators();
+        delft.addBlock();
+        update(delft);
+
+        assertThat(bench.events()).containsExactly(new BridgeContract.Updated("delft", 2));
+        assertRejected(Fault.OTHER_EPOCH, () -> receive(retired.emit(letter(2))));
+        assertRejected(Fault.OTHER_EPOCH, () -> receive(old));
+        receive(delft.proveAgain(old));
+    }
+
+    @Test
+    void validatorsRetireWithTheirLastBlockEvenIfTheNextEpochHasNoneYet() throws Exception {
+        Proven<Outbox.Sent> old = delft.emit(letter(1));
+        ForeignLedger retired = delft.fork();
+        Proven<Outbox.Sent> backdated = retired.emit(letter(2));
+        bench.skip(1);
+        delft.addBlock();
+        delft.changeValidators();
+        update(delft);
+
+        assertRejected(Fault.OTHER_EPOCH, () -> receive(backdated));
+        receive(delft.proveAgain(old));
+        receive(delft.emit(letter(3)));
+        assertThat(client().epoch()).isOne();
+    }
+
+    @Test
+    void everyProofRenewsTheTrustFromItsBlocksTime() throws Exception {
+        bench.advance(MOST_OF_THE_PERIOD);
+        Instant emitted = bench.now();
+        Proven<Outbox.Sent> older = delft.emit(letter(1));
+        bench.skip(60);
+        Proven<Outbox.Sent> newer = delft.emit(letter(2));
+        bench.skip(60);
+
+        receive(newer);
+        receive(older);
+
+        assertThat(client().trustedUntil()).isEqualTo(emitted.plusSeconds(60).plus(ForeignLedger.TRUSTING_PERIOD));
+    }
+
+    @Test
+    void anExpiredClientAcceptsNothingUntilTheGovernorsRegisterAgain() throws Exception {
+        Instant end = client().trustedUntil();
+        bench.advanceTo(end);
+        Proven<Outbox.Sent> letter = delft.emit(letter(1));
+
+        assertReverts(new BridgeContract.ClientExpired("delft", end), () -> receive(letter));
+        assertReverts(new BridgeContract.ClientExpired("delft", end), () -> update(delft));
+        delft.register();
+        receive(letter);
+    }
+
+    @Test
+    void aBlockFromTheFutureIsRejected() throws Exception {
+        ContractBench ahead = new ContractBench();
+        ahead.advance(Duration.ofHours(1));
+        ForeignLedger sameKeys = ForeignLedger.of(ahead, ahead.account("relay"), "delft");
+        sameKeys.addBlock();
+
+        assertRejected(Fault.FROM_THE_FUTURE, () -> update(sameKeys));
+    }
+
+    @Test
+    void twoBlocksAtOneHeightFreezeTheClient() throws Exception {
+        ForeignLedger fork = delft.fork();
+        Proven<Outbox.Sent> real = delft.emit(letter(1));
+        Proven<Outbox.Sent> forged = fork.emit(letter(2));
+
+        report(0, real.proof(), forged.proof());
+
+        assertThat(bench.events()).containsExactly(new BridgeContract.Frozen("delft", true));
+        assertReverts(new ClientFrozen("delft"), () -> receive(real));
+        assertReverts(new ClientFrozen("delft"), () -> update(delft));
+    }
+
+    @Test
+    void oneProofSufficesAgainstABlockThatTheClientTrusts() throws Exception {
+        ForeignLedger fork = delft.fork();
+        Proven<Outbox.Sent> real = delft.emit(letter(1));
+        receive(fork.emit(letter(2)));
+
+        assertRejected(Fault.CONFLICT, () -> receive(real));
+        report(0, real.proof());
+        assertThat(client().frozen()).isTrue();
+    }
+
+    @Test
+    void aForkCannotHideBehindValidatorsOfItsOwn() throws Exception {
+        ForeignLedger fork = delft.fork();
+        delft.addBlock();
+        for (int i = 0; i < 3; i++) {
+            fork.changeValidators();
+        }
+        fork.addBlock();
+        update(fork);
+
+        report(0, delft.proveLastBlock(0));
+
+        assertThat(client().frozen()).isTrue();
+    }
+
+    @Test
+    void theBlocksOfOneChainAndUnsignedOnesAreNoEvidence() throws Exception {
+        ForeignLedger fork = delft.fork();
+        Bytes first = delft.emit(letter(1)).proof();
+        delft.changeValidators();
+        delft.addBlock();
+        update(delft);
+        Proof forged = Proof.read(fork.emit(letter(2)).proof());
+        Bytes unsigned = new Proof(List.of(), forged.attested(), Bytes.EMPTY, Optional.empty(), List.of()).toBytes();
+
+        assertReverts(new BridgeContract.NoFork(), () -> report(0, first, delft.proveLastBlock(0)));
+        assertReverts(new BridgeContract.NoFork(), () -> report(0));
+        assertRejected(Fault.INVALID, () -> report(0, first, unsigned));
+        assertRejected(Fault.OTHER_EPOCH, () -> report(2, first));
+    }
+
+    @Test
+    void validatorsOfLongAgoCannotFreezeAClientAndTheirEpochIsForgotten() throws Exception {
+        ForeignLedger retired = delft.fork();
+        retired.addBlock();
+        delft.changeValidators();
+        for (int i = 0; i < 3; i++) {
+            delft.addBlock();
+            update(delft);
+            bench.advance(MOST_OF_THE_PERIOD);
+        }
+
+        assertRejected(Fault.OTHER_EPOCH, () -> report(0, retired.proveLastBlock(0)));
+        delft.changeValidators();
+        delft.addBlock();
+        update(delft);
+        assertThat(bench.query(new EpochOf("delft", 0))).isEmpty();
+        assertThat(bench.query(new EpochOf("delft", 1))).isPresent();
+    }
+
+    @Test
+    void evidenceFromBeforeARegistrationDoesNotFreezeAgain() throws Exception {
+        Bytes forged = delft.fork().emit(letter(2)).proof();
+        Bytes real = delft.emit(letter(1)).proof();
+        report(0, real, forged);
+        delft.changeValidators();
+        delft.register();
+
+        assertRejected(Fault.OTHER_EPOCH, () -> report(0, real, forged));
+        assertRejected(Fault.OTHER_EPOCH, () -> report(1, real, forged));
+        receive(delft.emit(letter(3)));
+    }
+
+    @Test
+    void blocksConflictByHeightTimeOrTheEndOfTheirEpoch() {
+        BlockMark block = mark(5, 50, "a", false);
+        BlockMark last = mark(5, 50, "a", true);
+
+        assertThat(block.conflictsWith(block)).isFalse();
+        assertThat(block.conflictsWith(mark(6, 51, "a", false))).isFalse();
+        assertThat(last.conflictsWith(mark(6, 51, "b", false))).isFalse();
+        assertThat(block.conflictsWith(mark(5, 51, "a", false))).isTrue();
+        assertThat(block.conflictsWith(mark(900, 50, "a", false))).isTrue();
+        assertThat(block.conflictsWith(mark(4, 51, "a", false))).isTrue();
+        assertThat(mark(6, 51, "a", false).conflictsWith(last)).isTrue();
+    }
+
+    private static BlockMark mark(long height, long time, String epoch, boolean endsEpoch) {
+        Hash block = Sha256.hash(Bytes.utf8(height + " " + time));
+        return new BlockMark(height, block, Instant.ofEpochMilli(time), Sha256.hash(Bytes.utf8(epoch)), endsEpoch);
+    }
+}

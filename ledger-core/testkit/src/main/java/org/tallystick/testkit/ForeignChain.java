@@ -1,0 +1,138 @@
+package org.tallystick.testkit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.crypto.MerkleProofs;
+import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.EpochTransition;
+import org.tallystick.proof.Proof;
+
+/** The headers and epochs of a {@link ForeignLedger}. For one thread. */
+final class ForeignChain {
+    private static final int VALIDATORS = 4;
+
+    private final Hash chainId;
+    private final String branch; // tells the keys and blocks of a fork from the others
+    private final List<BlockHeader> headers = new ArrayList<>();
+    private final List<EpochTransition> steps = new ArrayList<>();
+    private LedgerConfig config;
+
+    ForeignChain(String name, Instant time) {
+        this.chainId = Sha256.hash(Bytes.utf8("foreign ledger " + name));
+        this.branch = name;
+        this.config = new LedgerConfig(new ValidatorSet(0, validators(0)), Parameters.DEFAULT);
+        add(time, Hash.ZERO, Hash.ZERO);
+    }
+
+    /** A copy that goes its own way. */
+    ForeignChain(ForeignChain original) {
+        this.chainId = original.chainId;
+        this.branch = original.branch + " forked at " + original.nextHeight();
+        this.config = original.config;
+        headers.addAll(original.headers);
+        steps.addAll(original.steps);
+    }
+
+    private List<Validator> validators(long epoch) {
+        return IntStream.range(0, VALIDATORS)
+                .mapToObj(number -> {
+                    long seed = 2L * (branch + "/" + epoch + "/" + number).hashCode();
+                    NodeId node = new NodeId(MockSigner.numbered(seed + 1).publicKey());
+                    return new Validator(
+                            "v" + (number + 2), MockSigner.numbered(seed).publicKey(), node);
+                })
+                .toList();
+    }
+
+    Hash chainId() {
+        return chainId;
+    }
+
+    long nextHeight() {
+        return headers.size();
+    }
+
+    /** A value that no other block has, on any branch. */
+    Hash nextTransactionId() {
+        return Sha256.hash(Bytes.utf8(branch + " transaction " + nextHeight()));
+    }
+
+    Checkpoint checkpoint() {
+        return new Checkpoint(chainId, head().height(), HeaderCodec.hash(head()), config);
+    }
+
+    private BlockHeader head() {
+        return headers.get(headers.size() - 1);
+    }
+
+    /** Adds a block with one transaction. */
+    void add(Instant time, Hash receiptRoot, Hash stateRoot) {
+        add(time, receiptRoot, stateRoot, config);
+    }
+
+    /** Adds the last block of an epoch; all validators of the next are new. */
+    void endEpoch(Instant time) {
+        LedgerConfig next = config.next(validators(config.epoch() + 1));
+        add(time, Hash.ZERO, Hash.ZERO, next);
+        steps.add(
+                new EpochTransition(head(), MockFinality.certify(config.validators(), HeaderCodec.hash(head())), next));
+        config = next;
+    }
+
+    private void add(Instant time, Hash receiptRoot, Hash stateRoot, LedgerConfig next) {
+        boolean isFirst = headers.isEmpty();
+        headers.add(new BlockHeader(
+                chainId,
+                nextHeight(),
+                isFirst ? Hash.ZERO : HeaderCodec.hash(head()),
+                isFirst ? time.toEpochMilli() : Math.max(time.toEpochMilli(), head().timestamp() + 1),
+                config.validators().get(0).key(),
+                1,
+                nextTransactionId(),
+                receiptRoot,
+                stateRoot,
+                MerkleTree.root(history(headers.size())),
+                ConfigCodec.hash(config),
+                ConfigCodec.hash(next),
+                Bytes.EMPTY));
+    }
+
+    private List<Hash> history(int size) {
+        return headers.stream()
+                .limit(size)
+                .map(header -> MerkleTree.leafHash(HeaderCodec.hash(header).toBytes()))
+                .toList();
+    }
+
+    /** Claims about a block, attested by the last one, for a client in an epoch. */
+    Proof prove(long height, List<Claim> claims, long sinceEpoch) {
+        BlockHeader attested = head();
+        List<EpochTransition> since = steps.stream()
+                .filter(step -> step.next().epoch() > sinceEpoch && step.last().height() < attested.height())
+                .toList();
+        Bytes certificate = attested.configHash().equals(attested.nextConfigHash())
+                ? MockFinality.certify(config.validators(), HeaderCodec.hash(attested))
+                : steps.get(steps.size() - 1).certificate();
+        Optional<Proof.Ancestor> ancestor = Optional.of((int) height)
+                .filter(index -> index < attested.height())
+                .map(index -> new Proof.Ancestor(
+                        headers.get(index), MerkleProofs.inclusion(history(headers.size() - 1), index)));
+        return new Proof(since, attested, certificate, ancestor, claims);
+    }
+}

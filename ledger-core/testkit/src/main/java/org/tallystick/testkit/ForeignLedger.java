@@ -1,0 +1,167 @@
+package org.tallystick.testkit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Proven;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Hash;
+import org.tallystick.model.KeyProof;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+
+/**
+ * Plays another ledger for a {@link ContractBench}: it emits the events that a test asks for, and proves them. The bench
+ * verifies the proofs as a node does. Its blocks have the bench's time, and its contracts do not run. For one thread.
+ */
+public final class ForeignLedger {
+    /** For how long the bench trusts it after a block. */
+    public static final Duration TRUSTING_PERIOD = Duration.ofDays(30);
+
+    private final ContractBench bench;
+    private final AccountId relay;
+    private final String name;
+    private final List<RecordContract> contracts;
+    private final ForeignChain chain;
+
+    private ForeignLedger(
+            ContractBench bench, AccountId relay, String name, List<RecordContract> contracts, ForeignChain chain) {
+        this.bench = bench;
+        this.relay = relay;
+        this.name = name;
+        this.contracts = contracts;
+        this.chain = chain;
+    }
+
+    /**
+     * Makes a ledger with four validators, and {@linkplain #register registers} it.
+     *
+     * @param relay an account that can send on the bench
+     * @param contracts those whose events it can emit
+     */
+    public static ForeignLedger of(ContractBench bench, AccountId relay, String name, RecordContract... contracts)
+            throws ContractRevert {
+        ForeignLedger ledger =
+                new ForeignLedger(bench, relay, name, List.of(contracts), new ForeignChain(name, bench.now()));
+        ledger.register();
+        return ledger;
+    }
+
+    /** Has the bench's governors register its present checkpoint, and proves the schemas. Each of these calls takes a second. */
+    public void register() throws ContractRevert {
+        Hash id = bench.call(
+                relay, new BridgeContract.OfferCheckpoint(checkpoint().toBytes()));
+        bench.decide(new BridgeContract.Register(name, id, bench.now(), TRUSTING_PERIOD));
+        for (RecordContract contract : contracts) {
+            bench.call(relay, proveSchema(contract));
+        }
+    }
+
+    /** The call that proves a contract's schema, in a new block. */
+    public BridgeContract.ProveSchema proveSchema(RecordContract contract) throws ContractRevert {
+        Bytes key = StateKeys.schema(contract.id(), contract.version());
+        Bytes schema = Bytes.utf8(contract.codec().schema().toJson());
+        chain.add(bench.now(), Hash.ZERO, KeyProofs.leaf(StateKeys.hash(StateKeys.LEDGER, key), Sha256.hash(schema)));
+        Claim held = new Claim.Held(
+                StateKeys.LEDGER, key, Optional.of(schema), new KeyProof(new KeyProof.Found(), List.of()));
+        return BridgeContract.ProveSchema.of(
+                name, contract.id(), contract.version(), prove(chain.nextHeight() - 1, List.of(held)));
+    }
+
+    /** The chain id. */
+    public Hash chainId() {
+        return chain.chainId();
+    }
+
+    /** Its last block, with the validators of the next. */
+    public Checkpoint checkpoint() {
+        return chain.checkpoint();
+    }
+
+    /** Emits an event in a new block, and proves it to the bench as that is now. */
+    public <E extends Event> Proven<E> emit(E event) throws ContractRevert {
+        return emitTogether(List.of(event)).get(0);
+    }
+
+    /**
+     * The same for several events of one transaction.
+     *
+     * @throws IllegalArgumentException when none of its contracts has such an event
+     */
+    public <E extends Event> List<Proven<E>> emitTogether(List<E> events) throws ContractRevert {
+        long height = chain.nextHeight();
+        Receipt receipt = new Receipt(
+                chain.nextTransactionId(),
+                height,
+                0,
+                new Outcome.Succeeded(Bytes.EMPTY),
+                0,
+                events.stream().map(this::encode).toList(),
+                Bytes.wrap(new byte[Receipt.SALT_SIZE]));
+        chain.add(bench.now(), ReceiptCodec.leaf(receipt), Hash.ZERO);
+        Bytes proof = prove(height, List.of(new Claim.Ended(receipt, List.of())));
+        List<Proven<E>> proven = new ArrayList<>();
+        for (E event : events) {
+            proven.add(new Proven<>(name, event, proven.size(), proof));
+        }
+        return proven;
+    }
+
+    private ContractEvent encode(Event event) {
+        return contracts.stream()
+                .map(RecordContract::codec)
+                .filter(codec -> codec.types().contains(event.getClass()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        name + " has no contract with " + event.getClass().getName()))
+                .encode(event);
+    }
+
+    /** Another proof of the same event, which the validators of the last block attest. */
+    public <E extends Event> Proven<E> proveAgain(Proven<E> proven) throws ContractRevert, MalformedException {
+        Proof old = Proof.read(proven.proof());
+        return new Proven<>(
+                name, proven.event(), proven.index(), prove(old.subject().height(), old.claims()));
+    }
+
+    /** Adds an empty block. */
+    public void addBlock() {
+        chain.add(bench.now(), Hash.ZERO, Hash.ZERO);
+    }
+
+    /** Ends the epoch with a block, and replaces all validators. The bench learns of it from later proofs. */
+    public void changeValidators() {
+        chain.endEpoch(bench.now());
+    }
+
+    /** The proof file of its last block, for a client in an epoch. */
+    public Bytes proveLastBlock(long sinceEpoch) {
+        return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch).toBytes();
+    }
+
+    /** A ledger with the same past, whose present validators sign other blocks from now on. */
+    public ForeignLedger fork() {
+        return new ForeignLedger(bench, relay, name, contracts, new ForeignChain(chain));
+    }
+
+    private Bytes prove(long height, List<Claim> claims) throws ContractRevert {
+        long epoch =
+                bench.query(new BridgeContract.ClientOf(name)).orElseThrow().epoch();
+        return chain.prove(height, claims, epoch).toBytes();
+    }
+}
