@@ -101,6 +101,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.gateway,
             org.tallystick.node,
+            org.tallystick.p2p,
             org.tallystick.projection,
             org.tallystick.signers,
             org.tallystick.spring,

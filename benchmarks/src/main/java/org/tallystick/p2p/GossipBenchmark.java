@@ -37,7 +37,7 @@ public class GossipBenchmark {
     private static final int ITEMS = 65_536;
     private static final int PEERS = 16;
 
-    private final ItemCache cache = new ItemCache(ITEMS, 1, PEERS, 7);
+    private final ItemCache cache = new ItemCache(ITEMS, 1, PEERS, 7, new ByteBudget(1L << 30).share());
     private final Set<Hash> set = new HashSet<>();
     private final List<Hash> ids = new ArrayList<>();
     private final List<ByteBuf> announcements = new ArrayList<>();

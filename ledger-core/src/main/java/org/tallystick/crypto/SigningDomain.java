@@ -32,7 +32,9 @@ public enum SigningDomain {
     /** A node's two keys, which agree to be registered as a candidate for election by stake. */
     CANDIDACY("tallystick/stake"),
     /** A sponsor's consent to pay for a transaction: followed by its id. */
-    SPONSOR("tallystick/spons");
+    SPONSOR("tallystick/spons"),
+    /** A node on a link between two ports. The link's binding stands in place of a chain id, and nothing follows. */
+    LINK("tallystick/link1");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

@@ -11,19 +11,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.tallystick.model.NodeId;
 
 /**
- * The addresses that can be dialled: those given, all that a given name has, and a bounded number learned from peers. I/O
+ * The addresses at which a ledger looks for peers: those given, all that a given name has, and a bounded number learned from peers. I/O
  * thread only, except for {@link #attempts}.
  */
 final class AddressBook {
     private static final int MAX_ATTEMPTS = 32;
 
     private final int maxLearned;
+    private final Consumer<Entry> onForgotten;
     private final Map<InetSocketAddress, Entry> entries = new ConcurrentHashMap<>();
 
-    AddressBook(int maxLearned) {
+    AddressBook(int maxLearned, Consumer<Entry> onForgotten) {
+        this.onForgotten = onForgotten;
         this.maxLearned = maxLearned;
     }
 
@@ -56,9 +60,16 @@ final class AddressBook {
                 .toList();
     }
 
-    /** Whether this node was told to connect to a node there. */
-    boolean isGiven(InetAddress host) {
-        return all().stream().anyMatch(entry -> entry.isGiven() && host.equals(entry.address.getAddress()));
+    /** The hosts at which this node was told to look. */
+    Stream<InetAddress> givenHosts() {
+        return all().stream()
+                .filter(entry -> entry.isGiven() && !entry.address.isUnresolved())
+                .map(entry -> entry.address.getAddress());
+    }
+
+    /** The entry of an address, or null. */
+    Entry get(InetSocketAddress address) {
+        return entries.get(address);
     }
 
     /** The entry of an address, new or old; null when there is no room for another. */
@@ -68,8 +79,8 @@ final class AddressBook {
     }
 
     void forget(Entry entry) {
-        entry.cancelRetry();
         entries.remove(entry.address);
+        onForgotten.accept(entry);
     }
 
     /** All of them, as they come and go. */
@@ -82,7 +93,7 @@ final class AddressBook {
         List<Entry> learned = all().stream().filter(entry -> !entry.isGiven()).toList();
         int excess = Math.max(0, learned.size() + more - maxLearned);
         List<Entry> failing = learned.stream()
-                .filter(entry -> entry.failures > 0 && !entry.dialling)
+                .filter(entry -> entry.failures > 0)
                 .sorted(Comparator.comparing((Entry entry) -> entry.reached).thenComparing(entry -> -entry.failures))
                 .limit(excess)
                 .toList();
@@ -148,9 +159,11 @@ final class AddressBook {
         boolean needed;
         /** Failures in a row. */
         int failures;
-        /** An attempt is under way. */
-        boolean dialling;
-        /** The next attempt, or null. */
+        /** Channels that have ended soon, in a row on one link. */
+        int refusals;
+        /** The addresses that a name had last. */
+        List<InetAddress> resolved = List.of();
+        /** The next offer of a channel, or null. */
         Future<?> retry;
 
         Entry(InetSocketAddress address) {

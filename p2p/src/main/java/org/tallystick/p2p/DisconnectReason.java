@@ -1,6 +1,6 @@
 package org.tallystick.p2p;
 
-/** The reason why a node ends or rejects a connection, as sent to the peer and shown in {@link ConnectionRejection}. */
+/** The reason why a node ends or rejects a link or a channel, as sent to the peer and shown in {@link ConnectionRejection}. */
 enum DisconnectReason {
     /** A code that this version does not know; the text says more. */
     OTHER(0, false),
@@ -8,7 +8,7 @@ enum DisconnectReason {
     SHUTTING_DOWN(1, false),
     /** Another version of the frames or of the messages. */
     WRONG_VERSION(2, true),
-    /** Another chain. */
+    /** The ledger is not here. Never sent. */
     WRONG_CHAIN(3, true),
     /** The ledger does not let this node connect. */
     NOT_ADMITTED(4, true),
@@ -31,7 +31,9 @@ enum DisconnectReason {
     /** It makes this node hold more unfinished messages than it can. */
     OVERLOAD(13, false),
     /** TLS or the first frames failed, or took too long. */
-    HANDSHAKE_FAILED(14, false);
+    HANDSHAKE_FAILED(14, false),
+    /** No channel has been up on the link for too long. */
+    UNUSED(15, false);
 
     private final int code;
     private final boolean lasting;

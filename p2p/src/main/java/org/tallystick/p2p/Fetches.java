@@ -24,7 +24,7 @@ final class Fetches {
     private final int maxPerPeer;
     private final Consumer<Hash> askNext;
     private final Map<Hash, Fetch> byId = new HashMap<>();
-    private final Map<Connection, Integer> asked = new HashMap<>();
+    private final Map<PeerChannel, Integer> asked = new HashMap<>();
     private final Timers requests = new Timers();
     private final Timers decisions = new Timers();
 
@@ -38,7 +38,7 @@ final class Fetches {
     }
 
     /** Notes that a peer has an item which is on its way already; false when it is not. */
-    boolean noteOther(Hash id, Connection peer) {
+    boolean noteOther(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
             return false;
@@ -50,7 +50,7 @@ final class Fetches {
     }
 
     /** Notes that a peer is asked for an item; false when too much is on its way, so that it must not be asked. */
-    boolean begin(Hash id, Connection peer) {
+    boolean begin(Hash id, PeerChannel peer) {
         if (asked.getOrDefault(peer, 0) >= maxPerPeer) {
             return false;
         }
@@ -71,7 +71,7 @@ final class Fetches {
     }
 
     /** Notes that an item came from a peer; false when it has come already, so that it is not to be delivered again. */
-    boolean arrived(Hash id, Connection peer) {
+    boolean arrived(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
             if (!makeRoom()) {
@@ -93,19 +93,23 @@ final class Fetches {
         return true;
     }
 
+    boolean isEmpty() {
+        return byId.isEmpty();
+    }
+
     /** Whether the item was asked of this peer and has not come. */
-    boolean awaits(Hash id, Connection peer) {
+    boolean awaits(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         return fetch != null && !fetch.arrived && fetch.from == peer;
     }
 
     /** The next peer that has the item and is still there; null, and the item is dropped, when there is none. */
-    Connection next(Hash id) {
+    PeerChannel next(Hash id) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
             return null;
         }
-        Connection other = fetch.others.poll();
+        PeerChannel other = fetch.others.poll();
         while (other != null && !other.isUp()) {
             other = fetch.others.poll();
         }
@@ -116,7 +120,7 @@ final class Fetches {
     }
 
     /** Forgets an item, since this node has it now or does not want it; calls {@code holder} with those that have it. */
-    void end(Hash id, Consumer<Connection> holder) {
+    void end(Hash id, Consumer<PeerChannel> holder) {
         Fetch fetch = byId.get(id);
         if (fetch != null) {
             if (fetch.arrived) {
@@ -128,7 +132,7 @@ final class Fetches {
     }
 
     /** Turns to others for what was asked of a peer that is gone. */
-    void peerGone(Connection peer) {
+    void peerGone(PeerChannel peer) {
         byId.entrySet().stream()
                 .filter(entry -> entry.getValue().from == peer && !entry.getValue().arrived)
                 .map(Map.Entry::getKey)
@@ -166,8 +170,8 @@ final class Fetches {
     }
 
     private static final class Fetch {
-        final Deque<Connection> others = new ArrayDeque<>(2);
-        Connection from;
+        final Deque<PeerChannel> others = new ArrayDeque<>(2);
+        PeerChannel from;
         boolean arrived;
         int round;
     }

@@ -1,40 +1,37 @@
 package org.tallystick.p2p;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Cuts the byte stream of one connection into frames. Checks the type and the size of a frame before it holds any of its
- * bytes, and never reserves room for bytes that have not come: what a peer can make this node hold is what it has sent.
- * Each lane may have one unfinished frame.
+ * Cuts the byte stream of a link into its own frames and the segments of its channels. It holds at most one segment, and
+ * checks the header before it waits for the body.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
-    /** The receiver of frames. */
+    /** The link. */
     interface Sink {
-        /** Whether this type may come now. */
+        /** Whether a frame of the link with this type may come now. */
         boolean accepts(FrameType type);
 
-        /** A whole frame; the body is valid during the call only. */
+        /** Whether segments of channels may come now. */
+        boolean isUp();
+
+        /** A frame of the link; the body is valid during the call only. */
         void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation;
 
-        /** The size of the unfinished frames of the peer has changed; may end the connection. */
-        void onUnfinished(int change);
+        /** A segment of a channel, with its byte of type; the body is valid during the call only. */
+        void onSegment(int channel, int typeByte, ByteBuf body) throws ProtocolViolation;
 
-        /** The peer broke the rules of framing, or a frame did; the connection has to end. */
+        /** The peer broke the rules of the link, which has to end. */
         void onViolation(String text);
 
-        /** Whether the connection has ended, so that what still comes is dropped. */
+        /** Whether the link has ended, so that what still comes is dropped. */
         boolean ended();
     }
 
     private final Sink sink;
-    private final Map<SendPriority, Unfinished> unfinished = new EnumMap<>(SendPriority.class);
 
     FrameDecoder(Sink sink) {
         this.sink = sink;
@@ -54,46 +51,37 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** Not as the superclass does it, which would read on although the connection pauses, as nothing was handed on. */
+    /** Not as the superclass does it, which would read on although the link pauses, as nothing was handed on. */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
     }
 
-    /** Drops unfinished frames; for when the connection has ended. */
-    void drop() {
-        unfinished.values().forEach(frame -> sink.onUnfinished(-frame.bytes));
-        unfinished.clear();
-    }
-
     private boolean decodeSegment(ByteBuf in) throws ProtocolViolation {
-        if (in.readableBytes() < Segments.HEADER) {
+        if (in.readableBytes() < Segments.LINK_HEADER) {
             return false;
         }
         int length = in.getInt(in.readerIndex());
-        int code = in.getUnsignedByte(in.readerIndex() + 4);
-        boolean more = (code & Segments.MORE) != 0;
-        FrameType type = check(length, code & ~Segments.MORE, more);
-        if (in.readableBytes() < Segments.HEADER + length) {
+        int typeByte = in.getUnsignedByte(in.readerIndex() + Integer.BYTES);
+        if (length < 0 || length > Segments.MAX_BODY) {
+            throw new ProtocolViolation("a segment of " + length + " bytes");
+        }
+        if (typeByte < FrameType.FIRST_OF_CHANNELS) {
+            return decodeLinkFrame(in, length, typeByte);
+        }
+        if (!sink.isUp()) {
+            throw new ProtocolViolation("a frame of a channel before the link is up");
+        }
+        if (in.readableBytes() < Segments.CHANNEL_HEADER + length) {
             return false;
         }
-        in.skipBytes(Segments.HEADER);
-        ByteBuf body = in.readSlice(length);
-        Unfinished begun = unfinished.get(type.lane());
-        if (more) {
-            hold(type, begun, body);
-        } else if (begun == null) {
-            sink.onFrame(type, body);
-        } else {
-            unfinished.remove(type.lane());
-            sink.onUnfinished(-begun.bytes);
-            sink.onFrame(type, begun.completeWith(body));
-        }
+        int channel = in.skipBytes(Segments.LINK_HEADER).readInt();
+        sink.onSegment(channel, typeByte, in.readSlice(length));
         return true;
     }
 
-    private FrameType check(int length, int code, boolean more) throws ProtocolViolation {
+    private boolean decodeLinkFrame(ByteBuf in, int length, int code) throws ProtocolViolation {
         FrameType type = FrameType.ofCode(code);
         if (type == null) {
             throw new ProtocolViolation("a frame of unknown type " + code);
@@ -101,51 +89,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (!sink.accepts(type)) {
             throw new ProtocolViolation("a frame of type " + type + " at the wrong time");
         }
-        if (length < 0 || length > Segments.MAX_BODY || (more && length != Segments.MAX_BODY)) {
-            throw new ProtocolViolation("a segment of " + length + " bytes in a frame of type " + type);
+        type.requireFits(length);
+        if (in.readableBytes() < Segments.LINK_HEADER + length) {
+            return false;
         }
-        Unfinished begun = unfinished.get(type.lane());
-        if (begun != null && begun.type != type) {
-            throw new ProtocolViolation("a frame of type " + type + " inside one of type " + begun.type);
-        }
-        if (begun != null && length == 0) {
-            throw new ProtocolViolation("an empty segment at the end of a frame of type " + type);
-        }
-        long total = (long) length + (begun == null ? 0 : begun.bytes);
-        if (total > type.maxBytes()) {
-            throw new ProtocolViolation(
-                    "a frame of type " + type + " with " + total + " bytes or more, above " + type.maxBytes());
-        }
-        return type;
-    }
-
-    private void hold(FrameType type, Unfinished begun, ByteBuf body) {
-        Unfinished frame = begun;
-        if (frame == null) {
-            frame = new Unfinished(type);
-            unfinished.put(type.lane(), frame);
-        }
-        byte[] part = new byte[body.readableBytes()];
-        body.readBytes(part);
-        frame.parts.add(part);
-        frame.bytes += part.length;
-        sink.onUnfinished(part.length);
-    }
-
-    private static final class Unfinished {
-        final FrameType type;
-        final List<byte[]> parts = new ArrayList<>();
-        int bytes;
-
-        Unfinished(FrameType type) {
-            this.type = type;
-        }
-
-        ByteBuf completeWith(ByteBuf last) {
-            byte[] tail = new byte[last.readableBytes()];
-            last.readBytes(tail);
-            parts.add(tail);
-            return Unpooled.wrappedBuffer(parts.size(), parts.toArray(byte[][]::new)); // on the heap, needs no release
-        }
+        sink.onFrame(type, in.skipBytes(Segments.LINK_HEADER).readSlice(length));
+        return true;
     }
 }

@@ -10,7 +10,11 @@ enum FrameType {
     GOODBYE(3, 1 << 10, SendPriority.URGENT),
     PING(4, 16, SendPriority.URGENT),
     PONG(5, 16, SendPriority.URGENT),
-    PEERS(6, 4 << 10, SendPriority.PROMPT),
+    OFFER(7, 256, SendPriority.URGENT),
+    ACCEPT(8, 256, SendPriority.URGENT),
+    CONFIRM(9, 256, SendPriority.URGENT),
+    CLOSE(10, 1 << 10, SendPriority.URGENT),
+    CREDIT(11, 16, SendPriority.URGENT),
     CONSENSUS(16, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
     STATUS(17, Frames.withPayload(MessageKind.STATUS.maxBytes()), SendPriority.PROMPT),
     SYNC_REQUEST(18, Frames.withPayload(MessageKind.SYNC_REQUEST.maxBytes()), SendPriority.PROMPT),
@@ -19,12 +23,16 @@ enum FrameType {
     RELAYED(21, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
     UNREACHABLE(22, 64, SendPriority.PROMPT),
     ATTACHMENT(23, Frames.withPayload(MessageKind.ATTACHMENT.maxBytes()), SendPriority.BULK),
+    PEERS(24, 4 << 10, SendPriority.PROMPT),
     ANNOUNCE(32, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     REQUEST(33, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     MISSING(34, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     TRANSACTION(35, Frames.withPayload(Topic.TRANSACTIONS.maxBytes()), SendPriority.BULK),
     BLOCK(36, Frames.withPayload(Topic.BLOCKS.maxBytes()), SendPriority.BULK),
     EVIDENCE(37, Frames.withPayload(Topic.EVIDENCE.maxBytes()), SendPriority.BULK);
+
+    /** Frames with a smaller code belong to the link, and the others to a channel. */
+    static final int FIRST_OF_CHANNELS = 16;
 
     private static final FrameType[] BY_CODE = new FrameType[128];
 
@@ -50,6 +58,13 @@ enum FrameType {
 
     int maxBytes() {
         return maxBytes;
+    }
+
+    void requireFits(int bytes) throws ProtocolViolation {
+        if (bytes > maxBytes) {
+            throw new ProtocolViolation(
+                    "a frame of type " + this + " with " + bytes + " bytes or more, above " + maxBytes);
+        }
     }
 
     SendPriority lane() {

@@ -44,13 +44,32 @@ final class Frames {
     }
 
     static OutFrame goodbye(DisconnectReason code, String text) {
-        String shortened = text.length() <= 200 ? text : text.substring(0, 200);
         return control(
                 FrameType.GOODBYE,
                 Wire.Goodbye.newBuilder()
                         .setCode(code.code())
-                        .setText(shortened)
+                        .setText(shortened(text))
                         .build());
+    }
+
+    static OutFrame close(int channel, DisconnectReason code, String text) {
+        return control(
+                FrameType.CLOSE,
+                Wire.Close.newBuilder()
+                        .setChannel(channel)
+                        .setCode(code.code())
+                        .setText(shortened(text))
+                        .build());
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= 200 ? text : text.substring(0, 200);
+    }
+
+    static OutFrame credit(int channel, int units) {
+        return control(
+                FrameType.CREDIT,
+                Wire.Credit.newBuilder().setChannel(channel).setUnits(units).build());
     }
 
     static OutFrame direct(MessageKind kind, byte[] payload) {
@@ -105,6 +124,14 @@ final class Frames {
         } catch (InvalidProtocolBufferException e) {
             throw new ProtocolViolation("a frame that cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Reads a field of a control message that has one size. */
+    static Bytes readFixed(ByteString field, int size, String name) throws ProtocolViolation {
+        if (field.size() != size) {
+            throw new ProtocolViolation("a " + name + " of " + field.size() + " bytes instead of " + size);
+        }
+        return Bytes.wrap(field.toByteArray());
     }
 
     /** Reads the payload that fills the rest of a frame. */

@@ -9,47 +9,83 @@ import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.Topic;
 
-/** Gossip of all topics, and the moment at which announcements go out. I/O thread only. */
+/**
+ * Gossip of all topics of a ledger, and the moment at which announcements go out. A topic takes memory from its first item on,
+ * until the ledger has been idle for a while. I/O thread only.
+ */
 final class Gossip {
+    /** The slow rounds of the port without any gossip, after which all is forgotten. */
+    private static final int IDLE_ROUNDS = 6;
+
     private final IoThread io;
+    private final PortParts port;
+    private final PeerTable peers;
+    private final SafeListener listener;
     private final Duration delay;
     private final Map<Topic, GossipTopic> topics = new EnumMap<>(Topic.class);
     private boolean flushPlanned;
     private long lastFlush;
+    private int idleRounds;
 
-    Gossip(IoThread io, NettyTransport.Settings settings, PeerTable peers, SafeListener listener) {
+    Gossip(IoThread io, PortParts port, PeerTable peers, SafeListener listener) {
         this.io = io;
-        this.delay = settings.timings().announce();
+        this.port = port;
+        this.peers = peers;
+        this.listener = listener;
+        this.delay = port.timings().announce();
         this.lastFlush = io.now() - delay.toNanos();
-        TransportLimits limits = settings.limits();
-        for (Topic topic : Topic.values()) {
-            GossipTopic.Bounds bounds = switch (topic) {
-                case TRANSACTIONS ->
-                    new GossipTopic.Bounds(65_536, limits.transactionStoreBytes(), limits.maxPeers(), 32_768, 8_192);
-                case BLOCKS -> new GossipTopic.Bounds(4_096, limits.blockStoreBytes(), limits.maxPeers(), 256, 16);
-                case EVIDENCE -> new GossipTopic.Bounds(1_024, 1 << 20, limits.maxPeers(), 64, 8);
-            };
-            topics.put(topic, new GossipTopic(topic, bounds, io, settings.timings(), peers, listener));
+    }
+
+    private GossipTopic use(Topic topic) {
+        idleRounds = 0;
+        GossipTopic used = topics.get(topic);
+        if (used == null) {
+            used = new GossipTopic(topic, boundsOf(topic), io, port, peers, listener);
+            topics.put(topic, used);
+        }
+        return used;
+    }
+
+    private GossipTopic.Bounds boundsOf(Topic topic) {
+        TransportLimits limits = port.limits();
+        return switch (topic) {
+            case TRANSACTIONS ->
+                new GossipTopic.Bounds(65_536, limits.transactionStoreBytes(), limits.maxPeers(), 32_768, 8_192);
+            case BLOCKS -> new GossipTopic.Bounds(4_096, limits.blockStoreBytes(), limits.maxPeers(), 256, 16);
+            case EVIDENCE -> new GossipTopic.Bounds(1_024, 1 << 20, limits.maxPeers(), 64, 8);
+        };
+    }
+
+    /** Counts a slow round of the port. */
+    void dropIfIdle() {
+        if (++idleRounds > IDLE_ROUNDS && topics.values().stream().allMatch(GossipTopic::isSettled)) {
+            drop();
         }
     }
 
+    /** Forgets all items. */
+    void drop() {
+        topics.values().forEach(GossipTopic::close);
+        topics.clear();
+    }
+
     void publish(Topic topic, Hash id, byte[] payload) {
-        if (topics.get(topic).publish(id, payload)) {
+        if (use(topic).publish(id, payload)) {
             planFlush();
         }
     }
 
-    void push(Connection peer, Topic topic, Hash id, byte[] payload) {
-        topics.get(topic).push(peer, id, payload);
+    void push(PeerChannel peer, Topic topic, Hash id, byte[] payload) {
+        use(topic).push(peer, id, payload);
     }
 
-    void onDown(Connection peer) {
+    void onDown(PeerChannel peer) {
         topics.values().forEach(topic -> topic.onDown(peer));
     }
 
-    void onIds(Connection peer, FrameType type, ByteBuf body) throws ProtocolViolation {
+    void onIds(PeerChannel peer, FrameType type, ByteBuf body) throws ProtocolViolation {
         Wire.Ids message = Frames.read(Wire.Ids.parser(), body);
-        GossipTopic topic = topics.get(Frames.readTopic(message));
+        GossipTopic topic = use(Frames.readTopic(message));
         List<Hash> ids = Frames.readIds(message);
         switch (type) {
             case ANNOUNCE -> topic.onAnnounce(peer, ids);
@@ -59,9 +95,9 @@ final class Gossip {
         }
     }
 
-    void onItem(Connection peer, Topic topic, ByteBuf body) throws ProtocolViolation {
+    void onItem(PeerChannel peer, Topic topic, ByteBuf body) throws ProtocolViolation {
         Hash id = Frames.readHash(body);
-        topics.get(topic).onItem(peer, id, Frames.readSecond(body, topic.maxBytes()));
+        use(topic).onItem(peer, id, Frames.readSecond(body, topic.maxBytes()));
     }
 
     /** The first announcement after a pause goes out at once, those that follow it wait for each other. */

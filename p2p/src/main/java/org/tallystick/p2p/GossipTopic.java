@@ -17,15 +17,19 @@ final class GossipTopic {
     private final SafeListener listener;
     private final ItemCache cache;
     private final Fetches fetches;
-    private final Map<Connection, List<Hash>> announcements = new LinkedHashMap<>();
+    private final Map<PeerChannel, List<Hash>> announcements = new LinkedHashMap<>();
 
-    GossipTopic(
-            Topic topic, Bounds bounds, IoThread io, TransportTimings timings, PeerTable peers, SafeListener listener) {
+    GossipTopic(Topic topic, Bounds bounds, IoThread io, PortParts port, PeerTable peers, SafeListener listener) {
         this.topic = topic;
         this.peers = peers;
         this.listener = listener;
-        this.cache = new ItemCache(bounds.items, bounds.bytes, bounds.peers, io.chance());
-        this.fetches = new Fetches(io, timings.request(), bounds.fetches, bounds.fetchesPerPeer, this::askNext);
+        this.cache = new ItemCache(
+                bounds.items,
+                bounds.bytes,
+                bounds.peers,
+                io.chance(),
+                port.budgets().caches().share());
+        this.fetches = new Fetches(io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::askNext);
     }
 
     /** Offers an item; true when there are announcements to be sent for it. */
@@ -37,7 +41,7 @@ final class GossipTopic {
         cache.store(id, Frames.item(topic, id, payload));
         endFetch(id, item);
         boolean any = false;
-        for (Connection peer : peers.all()) {
+        for (PeerChannel peer : peers.all()) {
             if (!cache.isKnown(item, peer.slot())) {
                 announceLater(peer, id);
                 any = true;
@@ -46,20 +50,20 @@ final class GossipTopic {
         return any;
     }
 
-    void push(Connection peer, Hash id, byte[] payload) {
+    void push(PeerChannel peer, Hash id, byte[] payload) {
         long item = cache.note(id);
         endFetch(id, item);
         OutFrame kept = cache.frame(id);
         deliver(peer, item, kept != null ? kept : Frames.item(topic, id, payload));
     }
 
-    private void deliver(Connection peer, long item, OutFrame frame) {
+    private void deliver(PeerChannel peer, long item, OutFrame frame) {
         if (peer.offer(frame)) {
             cache.setKnown(item, peer.slot());
         }
     }
 
-    void onAnnounce(Connection peer, List<Hash> ids) {
+    void onAnnounce(PeerChannel peer, List<Hash> ids) {
         List<Hash> wanted = new ArrayList<>();
         for (Hash id : ids) {
             long item = cache.find(id);
@@ -72,7 +76,7 @@ final class GossipTopic {
         send(peer, FrameType.REQUEST, wanted);
     }
 
-    void onRequest(Connection peer, List<Hash> ids) {
+    void onRequest(PeerChannel peer, List<Hash> ids) {
         List<Hash> missing = new ArrayList<>();
         for (Hash id : ids) {
             OutFrame frame = cache.frame(id);
@@ -85,7 +89,7 @@ final class GossipTopic {
         send(peer, FrameType.MISSING, missing);
     }
 
-    void onMissing(Connection peer, List<Hash> ids) {
+    void onMissing(PeerChannel peer, List<Hash> ids) {
         for (Hash id : ids) {
             if (fetches.awaits(id, peer)) {
                 askNext(id);
@@ -93,7 +97,7 @@ final class GossipTopic {
         }
     }
 
-    void onItem(Connection peer, Hash id, byte[] payload) {
+    void onItem(PeerChannel peer, Hash id, byte[] payload) {
         long item = cache.find(id);
         if (item != ItemCache.ABSENT) {
             cache.setKnown(item, peer.slot());
@@ -102,10 +106,20 @@ final class GossipTopic {
         }
     }
 
-    void onDown(Connection peer) {
+    void onDown(PeerChannel peer) {
         cache.forgetPeer(peer.slot());
         announcements.remove(peer);
         fetches.peerGone(peer);
+    }
+
+    /** Whether no item is on its way. */
+    boolean isSettled() {
+        return fetches.isEmpty();
+    }
+
+    /** Gives its memory back to the port. */
+    void close() {
+        cache.close();
     }
 
     /** Sends the announcements that wait. */
@@ -123,7 +137,7 @@ final class GossipTopic {
         });
     }
 
-    private void announceLater(Connection peer, Hash id) {
+    private void announceLater(PeerChannel peer, Hash id) {
         List<Hash> waiting = announcements.computeIfAbsent(peer, p -> new ArrayList<>());
         waiting.add(id);
         if (waiting.size() >= Frames.MAX_IDS) {
@@ -133,7 +147,7 @@ final class GossipTopic {
     }
 
     /** Sends ids; when the peer's queue is full they are lost, and it learns of the items from others or not at all. */
-    private void send(Connection peer, FrameType type, List<Hash> ids) {
+    private void send(PeerChannel peer, FrameType type, List<Hash> ids) {
         if (!ids.isEmpty()) {
             peer.offer(Frames.ids(type, topic, ids));
         }
@@ -148,7 +162,7 @@ final class GossipTopic {
     }
 
     private void askNext(Hash id) {
-        Connection other = fetches.next(id);
+        PeerChannel other = fetches.next(id);
         while (other != null) {
             if (!listener.wants(topic, id)) {
                 fetches.end(id, holder -> {});

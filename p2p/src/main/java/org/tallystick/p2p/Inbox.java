@@ -11,14 +11,14 @@ final class Inbox {
     private static final int AT_ONCE = 256;
 
     private final IoThread io;
-    private final ByteBudget bytes;
+    private final ByteBudget.Share bytes;
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
 
-    Inbox(IoThread io, long maxBytes) {
+    Inbox(IoThread io, ByteBudget.Share bytes) {
         this.io = io;
-        this.bytes = new ByteBudget(maxBytes);
+        this.bytes = bytes;
     }
 
     /** Queues a task with the bytes that it holds; false when there are too many, or the transport has closed. */
@@ -29,6 +29,12 @@ final class Inbox {
         }
         tasks.add(new Task(size, action));
         return !scheduled.compareAndSet(false, true) || io.execute(this::drain);
+    }
+
+    /** Drops what waits, and takes nothing more. */
+    void close() {
+        bytes.close();
+        tasks.clear();
     }
 
     private void drain() {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The one thread that owns all of a transport's state and sockets. One is enough for what two processors can verify, and
+ * The one thread that owns all of a port's state and sockets. One is enough for what two processors can verify, and
  * it spares every lock. It is made without an event loop group on purpose: a group leaves Netty's global executor thread
  * running for a second after it has ended.
  */
@@ -37,13 +37,35 @@ final class IoThread {
 
     private final NodeRuntime runtime;
     private final boolean epoll;
-    private final AtomicReference<Thread> thread = new AtomicReference<>();
+    private final AtomicReference<Thread> thread;
     private final EventLoop loop;
+    private final NodeRuntime owner; // hears of errors
+    private boolean muted;
 
     IoThread(String name, NodeRuntime runtime, boolean nativeAllowed) {
         this.runtime = runtime;
         this.epoll = nativeAllowed && Epoll.isAvailable();
+        this.thread = new AtomicReference<>();
         this.loop = newLoop(body -> newThread(name, body));
+        this.owner = runtime;
+    }
+
+    private IoThread(IoThread port, NodeRuntime owner) {
+        this.runtime = port.runtime;
+        this.epoll = port.epoll;
+        this.thread = port.thread;
+        this.loop = port.loop;
+        this.owner = owner;
+    }
+
+    /** The same thread for the tasks of one ledger, whose errors stop only that ledger. */
+    IoThread forLedger(NodeRuntime ledger) {
+        return new IoThread(this, ledger);
+    }
+
+    /** Drops the tasks given through this object, also those that wait; for use on the thread. */
+    void mute() {
+        muted = true;
     }
 
     @SuppressWarnings("deprecation") // Netty 4.1 has nothing else
@@ -88,9 +110,25 @@ final class IoThread {
         return runtime.random().nextLong();
     }
 
-    /** Whether the caller is on this thread. */
-    boolean isCurrent() {
-        return loop.inEventLoop();
+    /** For those that are about to wait for this thread. */
+    void requireOtherThread() {
+        if (loop.inEventLoop()) {
+            throw new IllegalStateException("close() was called by the listener on the transport's own thread");
+        }
+    }
+
+    /** Runs a task and waits for it, or for the end of the thread if that takes no more tasks. */
+    void await(Runnable task) {
+        requireOtherThread();
+        try {
+            if (!loop.submit(() -> run(task)).awaitUninterruptibly(REQUEST_TIMEOUT.toMillis())) {
+                LOG.error(
+                        "thread {} does not answer; does a listener block?",
+                        thread.get().getName());
+            }
+        } catch (RejectedExecutionException e) {
+            join();
+        }
     }
 
     /** Runs a task soon; false when the thread has ended. */
@@ -106,6 +144,9 @@ final class IoThread {
 
     /** Runs a task; logs what it throws, which Netty would do at most in a warning. */
     void run(Runnable task) {
+        if (muted) {
+            return;
+        }
         try {
             task.run();
         } catch (RuntimeException e) {
@@ -118,14 +159,19 @@ final class IoThread {
 
     /** Reports a fatal error to the node, on a separate thread. */
     void report(Error error) {
-        runtime.parallel().execute(() -> {
+        owner.parallel().execute(() -> {
             throw error;
         });
     }
 
+    /** Runs a task on the port's executor for processor-bound work. */
+    void inParallel(Runnable task) {
+        runtime.parallel().execute(task);
+    }
+
     /** Runs a task here when the parallel executor has come to the end of what it was given until now. */
     void afterParallel(Runnable task) {
-        runtime.parallel().execute(() -> execute(task));
+        inParallel(() -> execute(task));
     }
 
     Future<?> schedule(Duration delay, Runnable task) {

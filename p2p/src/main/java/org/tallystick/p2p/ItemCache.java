@@ -21,10 +21,11 @@ final class ItemCache {
     static final long ABSENT = -1;
 
     /** The initial number of places, which is enough for a quiet ledger. */
-    private static final int MIN_SIZE = 1_024;
+    private static final int MIN_SIZE = 16;
 
     private final int maxItems;
     private final long maxBytes;
+    private final ByteBudget.Share share;
     private final long multiplier;
     private final int wordsOfPeers;
     private byte[] ids; // by place, as the next three
@@ -42,8 +43,10 @@ final class ItemCache {
      *
      * @param maxPeers the most peers that are tracked
      * @param salt a random number, which others must not know
+     * @param share pays for the items and for places beyond the first; when it is short, fewer are kept
      */
-    ItemCache(int maxItems, long maxBytes, int maxPeers, long salt) {
+    ItemCache(int maxItems, long maxBytes, int maxPeers, long salt, ByteBudget.Share share) {
+        this.share = share;
         this.maxItems = maxItems;
         this.maxBytes = maxBytes;
         this.multiplier = salt | 1;
@@ -64,7 +67,13 @@ final class ItemCache {
 
     /** Makes more room while no item has had to make way, so that each is at the place that has its number. */
     private void grow() {
-        room = (int) Math.min(maxItems, 2L * room);
+        int wanted = (int) Math.min(maxItems, 2L * room);
+        long placeBytes = Hash.SIZE + 1 + (wordsOfPeers + 3L) * Long.BYTES;
+        if (wanted * placeBytes > share.allowance() / 2) {
+            return;
+        }
+        share.force((wanted - room) * placeBytes);
+        room = wanted;
         ids = Arrays.copyOf(ids, room * Hash.SIZE);
         known = Arrays.copyOf(known, room * wordsOfPeers);
         published = Arrays.copyOf(published, room);
@@ -149,12 +158,20 @@ final class ItemCache {
     void store(Hash id, OutFrame frame) {
         if (frames.putIfAbsent(id, frame) == null) {
             storedBytes += frame.cost();
+            share.force(frame.cost());
             Iterator<OutFrame> oldest = frames.values().iterator();
-            while (storedBytes > maxBytes && frames.size() > 1) {
-                storedBytes -= oldest.next().cost();
+            while ((storedBytes > maxBytes || !share.hasRoom(0)) && frames.size() > 1) {
+                int cost = oldest.next().cost();
+                storedBytes -= cost;
+                share.giveBack(cost);
                 oldest.remove();
             }
         }
+    }
+
+    /** Gives its memory back to the port. */
+    void close() {
+        share.close();
     }
 
     private int place(long item) {

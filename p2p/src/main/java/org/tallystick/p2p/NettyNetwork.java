@@ -1,9 +1,10 @@
 package org.tallystick.p2p;
 
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
@@ -15,67 +16,51 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
-/**
- * A running transport over TCP. It has one thread of its own, on which the listener is called; TLS handshakes run on the
- * parallel executor of the runtime, and host names are looked up on a serial one.
- */
+/** One ledger on a {@link PeerPort}, for any thread. Its listener is called on the port's I/O thread. */
 final class NettyNetwork implements Network {
     private static final Logger LOG = LoggerFactory.getLogger(NettyNetwork.class);
-    private static final long INBOX_BYTES = 72L << 20;
 
     private final NodeId self;
-    private final IoThread io;
+    private final PeerPort port;
+    private final boolean ownsPort;
+    private final LedgerPeers ledger;
     private final Inbox inbox;
     private final PeerTable peers;
-    private final AddressBook book;
-    private final RecentRejections rejections = new RecentRejections();
-    private final ConnectionManager switchboard;
-    private final Ports ports;
 
-    /** Listens, and starts to connect. */
+    /** Starts to connect, on the port of the settings or else on one of its own. */
     NettyNetwork(
             NettyTransport.Settings settings,
             Dialer.Resolver resolver,
             NetworkContext context,
             NetworkListener listener) {
+        Objects.requireNonNull(listener, "listener");
         self = context.self();
-        peers = new PeerTable(settings.limits().maxPeers(), context.essential(), context.member());
-        io = new IoThread("tallystick-p2p-" + self.shortHex(), context.runtime(), settings.nativeAllowed());
-        inbox = new Inbox(io, INBOX_BYTES);
-        book = new AddressBook(settings.limits().maxAddresses());
-        SafeListener safe = new SafeListener(Objects.requireNonNull(listener, "listener"), io);
-        PeerReputation penalties = new PeerReputation(settings.timings().ban());
-        KeepAliveMonitor caretaker = new KeepAliveMonitor(io, settings.timings(), peers, context.admission());
-        settings.bootstrap().forEach(address -> book.addGiven(address.getHostString(), address.getPort()));
-        Handshake handshake = new Handshake(io, context, settings, peers, penalties, book);
-        NodeTls tls = new NodeTls(context.nodeKey(), context.runtime().parallel());
-        ports = new Ports(io, settings, tls, handshake);
-        Dialer dialer = new Dialer(io, context.runtime(), settings, resolver, book, peers, ports::connect);
-        switchboard = new ConnectionManager(
-                io, context, settings, safe, peers, rejections, book, dialer, handshake, caretaker, penalties);
-        ports.attach(switchboard, dialer);
-        ports.open();
-        String sockets = io.isEpoll() ? "epoll" : "nio";
-        LOG.info("node {} listens on {} ({})", self.shortHex(), ports.listenAddress(), sockets);
+        ownsPort = settings.shared().isEmpty();
+        port = ownsPort
+                ? new PeerPort(settings, resolver, self.shortHex(), context.runtime(), () -> {})
+                : settings.shared().orElseThrow();
+        ledger = port.attach(settings.bootstrap(), context, listener);
+        inbox = ledger.inbox();
+        peers = ledger.peers();
     }
 
     @Override
     public boolean send(NodeId to, MessageKind kind, byte[] payload) {
         requireFits(payload, kind.maxBytes(), kind);
-        Connection peer = peers.get(to);
+        PeerChannel peer = peers.get(to);
         if (peer != null) {
             return peer.offer(Frames.direct(kind, payload));
         }
         if (kind != MessageKind.CONSENSUS || peers.size() == 0 || to.equals(self)) {
             return false;
         }
-        return inbox.offer(payload.length, () -> switchboard.relays().send(to, payload));
+        return inbox.offer(payload.length, () -> ledger.relays().send(to, payload));
     }
 
     @Override
     public void publish(Topic topic, Hash id, byte[] payload) {
         requireFits(payload, topic.maxBytes(), topic);
-        if (!inbox.offer(payload.length, () -> switchboard.gossip().publish(topic, id, payload))) {
+        if (!inbox.offer(payload.length, () -> ledger.gossip().publish(topic, id, payload))) {
             LOG.debug("an item of {} was not published: too many calls at once, or closed", topic);
         }
     }
@@ -86,9 +71,9 @@ final class NettyNetwork implements Network {
         List<NodeId> targets = List.copyOf(to);
         boolean queued = inbox.offer(payload.length, () -> {
             for (NodeId target : targets) {
-                Connection peer = peers.get(target);
+                PeerChannel peer = peers.get(target);
                 if (peer != null) {
-                    switchboard.gossip().push(peer, topic, id, payload);
+                    ledger.gossip().push(peer, topic, id, payload);
                 }
             }
         });
@@ -99,50 +84,46 @@ final class NettyNetwork implements Network {
 
     @Override
     public void penalize(NodeId peer, String reason) {
-        if (!inbox.offer(0, () -> switchboard.penalize(peer, PeerReputation.COMPLAINT, reason))) {
+        if (!inbox.offer(0, () -> ledger.penalize(peer, PeerReputation.COMPLAINT, reason))) {
             LOG.debug("a penalty for {} was dropped: too many calls at once, or closed", peer);
         }
     }
 
     @Override
     public Collection<PeerInfo> peers() {
-        List<PeerInfo> infos = new ArrayList<>();
-        for (Connection peer : peers.all()) {
-            infos.add(new PeerInfo(
-                    peer.peer(),
-                    peer.address(),
-                    peer.isInbound(),
-                    peer.bytesSent(),
-                    peer.bytesReceived(),
-                    peer.queuedBytes()));
-        }
-        return infos;
+        return peers.all().stream().map(PeerChannel::info).toList();
     }
 
     @Override
     public List<String> attempts() {
-        return book.attempts();
+        return ledger.book().attempts();
     }
 
-    /** The last connections that were rejected, by this node or by others, the oldest first; at most 64. */
+    /** The last rejections of the ledger's channels and of the port's links, by either side, the oldest first. */
     List<ConnectionRejection> rejections() {
-        return rejections.list();
+        return Stream.concat(ledger.rejections().list().stream(), port.rejections().list().stream())
+                .sorted(Comparator.comparingLong(ConnectionRejection::atMillis))
+                .toList();
     }
 
     @Override
     public String listenAddress() {
-        return ports.listenAddress();
+        return port.listenAddress();
     }
 
     /**
-     * Notifies all peers, closes all connections, and returns when the thread is gone and the port is free.
+     * Notifies all peers and ends their channels. With a port of its own, returns when the thread is gone and the port is free.
      *
      * @throws IllegalStateException when called by the listener on the transport's own thread, which cannot wait for
      *     its own end
      */
     @Override
     public void close() {
-        ports.close();
+        if (ownsPort) {
+            port.close();
+        } else {
+            port.detach(ledger);
+        }
     }
 
     private static void requireFits(byte[] payload, int maxBytes, Object what) {

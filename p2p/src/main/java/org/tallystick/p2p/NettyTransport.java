@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
@@ -13,7 +15,8 @@ import org.tallystick.spi.transport.TransportException;
 
 /**
  * A transport over TCP with TLS 1.3, on Netty. Immutable: each method that changes something gives a new one; nothing
- * happens until {@link #open}. One may be opened many times.
+ * happens until {@link #open}. One may be opened many times. A ledger has a port of its own with {@link #listen}, or shares a
+ * {@link PeerPort} with {@link #on}.
  *
  * <p>Nodes prove their ids with their node keys; an address says only where to look. Everything that waits, and
  * everything that a peer can make this node hold, is bounded by {@link TransportLimits}.
@@ -39,17 +42,64 @@ public final class NettyTransport implements Transport {
     public static NettyTransport listen(InetSocketAddress address) {
         Objects.requireNonNull(address, "address");
         return new NettyTransport(new Settings(
-                address, Optional.empty(), List.of(), TransportLimits.DEFAULT, TransportTimings.DEFAULT, true));
+                address,
+                Optional.empty(),
+                List.of(),
+                TransportLimits.DEFAULT,
+                TransportTimings.DEFAULT,
+                true,
+                Optional.empty()));
     }
 
-    /** Puts a ledger on a port that it shares with others, with the port's settings and addresses to connect to. */
+    /**
+     * Puts a ledger on a port that it shares with others. Only {@link #bootstrap} can be set on the result; all else is the
+     * port's. Give a ledger the addresses of its own members only: it shows itself to a process there that knows its chain id.
+     */
     public static NettyTransport on(PeerPort port) {
-        return new NettyTransport(port.settings);
+        Settings its = port.settings();
+        return new NettyTransport(new Settings(
+                its.listen(),
+                its.announced(),
+                List.of(),
+                its.limits(),
+                its.timings(),
+                its.nativeAllowed(),
+                Optional.of(port)));
     }
 
-    /** Opens a port with these settings, for many ledgers. The caller closes it after them. */
+    /**
+     * Opens a port with these settings, for many ledgers, with threads of its own. The caller closes it after the ledgers.
+     *
+     * @throws TransportException when the address is in use or does not belong to this machine
+     * @throws IllegalStateException when {@link #bootstrap} was set, which belongs to each ledger
+     */
     public PeerPort openPort() {
-        return new PeerPort(settings);
+        return openPort(new SystemRuntime("tallystick-p2p-port", (thread, e) -> {})); // which logs what is thrown
+    }
+
+    /**
+     * The same with handshakes and look-ups of names on a given runtime, such as one of {@code LedgerHost.newRuntime}.
+     *
+     * @param runtime is closed with the port, and when the port cannot be opened
+     */
+    public PeerPort openPort(NodeRuntime runtime) {
+        try {
+            requireOwnPort("openPort");
+            if (!settings.bootstrap().isEmpty()) {
+                throw new IllegalStateException(
+                        "a shared port has no addresses to connect to: give each ledger its own, with on(port).bootstrap");
+            }
+            return new PeerPort(settings, InetAddress::getAllByName, "port", runtime, runtime::close);
+        } catch (RuntimeException e) {
+            runtime.close();
+            throw e;
+        }
+    }
+
+    private void requireOwnPort(String method) {
+        if (settings.shared().isPresent()) {
+            throw new IllegalStateException(method + " is not for a ledger on a shared port: call it on listen(..)");
+        }
     }
 
     /** The same with the addresses to connect to, which may include this node's own; they replace those given before. */
@@ -60,7 +110,8 @@ public final class NettyTransport implements Transport {
                 List.copyOf(addresses),
                 settings.limits(),
                 settings.timings(),
-                settings.nativeAllowed()));
+                settings.nativeAllowed(),
+                settings.shared()));
     }
 
     /**
@@ -73,6 +124,7 @@ public final class NettyTransport implements Transport {
      * @throws IllegalArgumentException when it is something else, or an address that cannot be dialled
      */
     public NettyTransport announce(String ip, int port) {
+        requireOwnPort("announce");
         if (!AddressBook.dialable(ip, port)) {
             throw new IllegalArgumentException(
                     "'" + ip + "' and " + port + " are not an IP address and a port that others can dial");
@@ -83,58 +135,67 @@ public final class NettyTransport implements Transport {
                 settings.bootstrap(),
                 settings.limits(),
                 settings.timings(),
-                settings.nativeAllowed()));
+                settings.nativeAllowed(),
+                settings.shared()));
     }
 
     /** The same with other limits. */
     public NettyTransport limits(TransportLimits limits) {
+        requireOwnPort("limits");
         return new NettyTransport(new Settings(
                 settings.listen(),
                 settings.announced(),
                 settings.bootstrap(),
                 Objects.requireNonNull(limits, "limits"),
                 settings.timings(),
-                settings.nativeAllowed()));
+                settings.nativeAllowed(),
+                settings.shared()));
     }
 
     /** The same with other timings. */
     public NettyTransport timings(TransportTimings timings) {
+        requireOwnPort("timings");
         return new NettyTransport(new Settings(
                 settings.listen(),
                 settings.announced(),
                 settings.bootstrap(),
                 settings.limits(),
                 Objects.requireNonNull(timings, "timings"),
-                settings.nativeAllowed()));
+                settings.nativeAllowed(),
+                settings.shared()));
     }
 
     /** The same without native epoll, which is used by default where it is there. */
     public NettyTransport withoutNative() {
+        requireOwnPort("withoutNative");
         return new NettyTransport(new Settings(
                 settings.listen(),
                 settings.announced(),
                 settings.bootstrap(),
                 settings.limits(),
                 settings.timings(),
-                false));
+                false,
+                settings.shared()));
     }
 
     /**
      * Listens, and starts to connect.
      *
-     * @throws TransportException when the address is in use or does not belong to this machine
+     * @throws TransportException when the address is in use or does not belong to this machine; on a shared port, when that
+     *     is closed, is full, or has a node of the same ledger
      */
     @Override
     public Network open(NetworkContext context, NetworkListener listener) {
         return new NettyNetwork(settings, InetAddress::getAllByName, context, listener);
     }
 
-    /** The settings of a transport. */
+    /** The settings of a transport; without a shared port it opens one of its own. */
     record Settings(
             InetSocketAddress listen,
             Optional<InetSocketAddress> announced,
             List<InetSocketAddress> bootstrap,
             TransportLimits limits,
             TransportTimings timings,
-            boolean nativeAllowed) {}
+            boolean nativeAllowed,
+            Optional<PeerPort> shared) {}
 }

@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
-import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.spi.transport.TransportException;
 
 /**
- * TLS 1.3 between nodes, on the JDK's own provider. Both sides show a certificate that carries their node key, and TLS
- * proves that they hold its private half; nothing else in a certificate is looked at, least of all its dates. Whether the
- * node behind the key is admitted is decided afterwards, so that it can get the reason.
+ * TLS 1.3 between ports, on the JDK's own provider. Both sides show a certificate that carries their port key, and TLS
+ * proves that they hold its private half; nothing else in a certificate is looked at, least of all its dates. A port makes
+ * its key when it opens, so the key tells nothing. Nodes prove their own keys afterwards, with {@link LinkProofs}.
  *
  * <p>Each connection has a context of its own. So there is never a session to resume, whatever a provider does with tickets
- * and caches, and a peer's id is the one whose certificate was checked in the handshake of this very connection.
+ * and caches, and a peer's key is the one whose certificate was checked in the handshake of this very connection.
  */
 final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
@@ -42,10 +42,10 @@ final class NodeTls {
     private final KeyManager[] key;
     private final Executor executor;
 
-    /** Identifies this node by its key; the expensive parts of handshakes run on the executor. */
-    NodeTls(PrivateKey nodeKey, Executor executor) {
+    /** Identifies this port by its key; the expensive parts of handshakes run on the executor. */
+    NodeTls(PrivateKey portKey, Executor executor) {
         this.executor = task -> executor.execute(() -> runUnlessClosed(task));
-        this.key = new KeyManager[] {new OneKey(nodeKey)};
+        this.key = new KeyManager[] {new OneKey(portKey)};
         try {
             newContext(new AnyNode())
                     .createSSLEngine(); // so that what is wrong comes up now, and not with the first peer
@@ -100,8 +100,8 @@ final class NodeTls {
             this.check = check;
         }
 
-        /** The node at the other end, once the handshake is done. */
-        NodeId peer() throws SSLPeerUnverifiedException {
+        /** The key of the port at the other end, once the handshake is done. */
+        PublicKey peer() throws SSLPeerUnverifiedException {
             if (check.shown == null) {
                 throw new SSLPeerUnverifiedException("no certificate was checked in this handshake");
             }
@@ -116,9 +116,9 @@ final class NodeTls {
         private final java.security.PrivateKey key;
         private final X509Certificate certificate;
 
-        OneKey(PrivateKey nodeKey) {
-            this.key = SelfSignedCertificate.toJca(nodeKey);
-            this.certificate = SelfSignedCertificate.of(nodeKey);
+        OneKey(PrivateKey portKey) {
+            this.key = SelfSignedCertificate.toJca(portKey);
+            this.certificate = SelfSignedCertificate.of(portKey);
         }
 
         @Override
@@ -167,13 +167,13 @@ final class NodeTls {
      * asked about nothing else.
      */
     private static final class AnyNode extends X509ExtendedTrustManager {
-        private volatile NodeId shown;
+        private volatile PublicKey shown;
 
         private void check(X509Certificate[] chain) throws CertificateException {
             if (chain.length != 1) {
                 throw new CertificateException("a node shows exactly one certificate, not " + chain.length);
             }
-            shown = new NodeId(SelfSignedCertificate.publicKeyOf(chain[0]));
+            shown = SelfSignedCertificate.publicKeyOf(chain[0]);
         }
 
         @Override

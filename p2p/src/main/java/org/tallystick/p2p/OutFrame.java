@@ -2,7 +2,7 @@ package org.tallystick.p2p;
 
 /**
  * A frame to be written: its body is {@code head} followed by {@code payload}. Neither array is written to after it is
- * made, so one frame can wait in the queues of many connections without a copy.
+ * made, so one frame can wait in the queues of many channels without a copy.
  */
 final class OutFrame {
     /** What a waiting frame costs besides its bytes, roughly: references and its place in a queue. */

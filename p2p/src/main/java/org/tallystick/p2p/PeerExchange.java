@@ -9,7 +9,7 @@ import java.util.Map;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * Exchanges the addresses of nodes: a new peer gets those of the connected ones, and those get its address. What peers say
+ * Exchanges the addresses of one ledger's nodes: a new peer gets those of the connected ones, and those get its address. What peers say
  * goes into the address book, if it is acceptable, at a limited rate. I/O thread only.
  */
 final class PeerExchange {
@@ -19,21 +19,21 @@ final class PeerExchange {
     private final IoThread io;
     private final PeerTable peers;
     private final AddressBook book;
-    private final Dialer dialer;
-    private final Map<Connection, TokenBucket> rates = new HashMap<>();
+    private final PeerSearch search;
+    private final Map<PeerChannel, TokenBucket> rates = new HashMap<>();
 
-    PeerExchange(IoThread io, PeerTable peers, AddressBook book, Dialer dialer) {
+    PeerExchange(IoThread io, PeerTable peers, AddressBook book, PeerSearch search) {
         this.io = io;
         this.peers = peers;
         this.book = book;
-        this.dialer = dialer;
+        this.search = search;
     }
 
-    void onUp(Connection newcomer) {
+    void onUp(PeerChannel newcomer) {
         learnFrom(newcomer);
         Wire.Address itsAddress = addressOf(newcomer);
         List<Wire.Address> others = new ArrayList<>();
-        for (Connection peer : peers.all()) {
+        for (PeerChannel peer : peers.all()) {
             if (peer == newcomer) {
                 continue;
             }
@@ -48,11 +48,11 @@ final class PeerExchange {
         send(newcomer, others);
     }
 
-    void onDown(Connection peer) {
+    void onDown(PeerChannel peer) {
         rates.remove(peer);
     }
 
-    void onPeers(Connection from, ByteBuf body) throws ProtocolViolation {
+    void onPeers(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Peers message = Frames.read(Wire.Peers.parser(), body);
         if (message.getAddressesCount() > MAX_ADDRESSES) {
             throw new ProtocolViolation(message.getAddressesCount() + " addresses at once, above " + MAX_ADDRESSES);
@@ -61,12 +61,12 @@ final class PeerExchange {
                 from, peer -> new TokenBucket(ADDRESSES_PER_SECOND, 4L * MAX_ADDRESSES, io.now()));
         for (Wire.Address address : message.getAddressesList()) {
             if (rate.tryTake(1, io.now())) {
-                learn(address.getHost(), address.getPort(), from.remote().getAddress());
+                learn(address.getHost(), address.getPort(), from.link().remote().getAddress());
             }
         }
     }
 
-    private void learnFrom(Connection newcomer) {
+    private void learnFrom(PeerChannel newcomer) {
         Wire.Address address = addressOf(newcomer);
         if (address != null) {
             AddressBook.Entry entry = book.learn(address.getHost(), address.getPort());
@@ -75,7 +75,7 @@ final class PeerExchange {
                 // because another node claims to be there.
                 entry.claimant = newcomer.peer();
                 if (!entry.isGiven() && entry.node == null) {
-                    dialer.believe(entry, newcomer.peer());
+                    search.believe(entry, newcomer.peer());
                 }
                 entry.needed |= peers.isEssential(newcomer.peer());
             }
@@ -86,12 +86,12 @@ final class PeerExchange {
         if (AddressBook.acceptable(host, port, from)) {
             AddressBook.Entry entry = book.learn(host, port);
             if (entry != null) {
-                dialer.dial(entry);
+                search.pursue(entry);
             }
         }
     }
 
-    private static void send(Connection peer, List<Wire.Address> addresses) {
+    private static void send(PeerChannel peer, List<Wire.Address> addresses) {
         if (!addresses.isEmpty()) {
             peer.offer(Frames.control(
                     FrameType.PEERS,
@@ -100,11 +100,11 @@ final class PeerExchange {
     }
 
     /** The address at which a peer can be dialled, as it says, or null. */
-    private static Wire.Address addressOf(Connection peer) {
-        Wire.Hello hello = peer.hello();
-        InetAddress from = peer.remote().getAddress();
-        String host = hello.getListenHost().isEmpty() ? from.getHostAddress() : hello.getListenHost();
-        int port = hello.getListenPort();
+    private static Wire.Address addressOf(PeerChannel peer) {
+        Wire.Address said = peer.listenAddress();
+        InetAddress from = peer.link().remote().getAddress();
+        String host = said.getHost().isEmpty() ? from.getHostAddress() : said.getHost();
+        int port = said.getPort();
         return AddressBook.acceptable(host, port, from)
                 ? Wire.Address.newBuilder().setHost(host).setPort(port).build()
                 : null;

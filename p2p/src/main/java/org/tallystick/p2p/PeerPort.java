@@ -1,22 +1,156 @@
 package org.tallystick.p2p;
 
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.NetworkContext;
+import org.tallystick.spi.transport.NetworkListener;
+import org.tallystick.spi.transport.TransportException;
+
 /**
- * One port for the peers of many ledgers. Open it with {@link NettyTransport#openPort()}, and give each ledger {@link
- * NettyTransport#on}. For any thread.
+ * One port for the peers of many ledgers, with one I/O thread and one budget of memory. For any thread.
+ *
+ * <pre>{@code
+ * try (PeerPort port = NettyTransport.listen("0.0.0.0", 30303).openPort()) {
+ *     Transport first = NettyTransport.on(port).bootstrap(membersOfFirst);
+ *     Transport second = NettyTransport.on(port).bootstrap(membersOfSecond);
+ * }
+ * }</pre>
+ *
+ * <p>Two ports keep one TLS connection, with a channel in it for each ledger that both hold. Ledgers may come and go while it
+ * stands. A peer that a ledger does not admit gets no sign that the ledger is here, unless the ledger dials that peer. A
+ * violation, a ban or a full queue ends a channel of one ledger only.
  */
 public final class PeerPort implements AutoCloseable {
-    final NettyTransport.Settings settings;
+    /** The most ledgers on one port. */
+    public static final int MAX_LEDGERS = 1_024;
 
-    PeerPort(NettyTransport.Settings settings) {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
+
+    private final NettyTransport.Settings settings;
+    private final PublicKey key;
+    private final IoThread io;
+    private final Runnable afterClose;
+    private final Map<Hash, LedgerPeers> ledgers = new ConcurrentHashMap<>(); // by tag; added to under its own lock
+    private final Map<PublicKey, PeerLink> links = new HashMap<>(); // those that are up; I/O thread only
+    private final RecentRejections rejections;
+    private final PortParts parts;
+    private final Ports sockets;
+    private boolean closed; // guarded by the lock of ledgers
+
+    /** Listens. {@code afterClose} runs when the port has closed. */
+    PeerPort(
+            NettyTransport.Settings settings,
+            Dialer.Resolver resolver,
+            String name,
+            NodeRuntime runtime,
+            Runnable afterClose) {
+        PrivateKey portKey = PrivateKey.generate(JdkProvider.random());
+        NodeTls tls = new NodeTls(portKey, runtime.parallel());
         this.settings = settings;
+        this.afterClose = afterClose;
+        key = portKey.publicKey();
+        io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed());
+        KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
+        rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis);
+        sockets = new Ports(io, settings, tls);
+        parts = new PortParts(
+                io,
+                settings.limits(),
+                settings.timings(),
+                PortBudgets.of(settings.limits()),
+                knownHosts,
+                new Dialer(io, runtime, settings.timings(), resolver, links, sockets::connect),
+                new ChannelHandshake(io, key, ledgers, rejections));
+        sockets.open(new LinkManager(parts, key, links, rejections), parts.handshake());
+        io.execute(this::tend);
+        LOG.info("listening for peers on {} ({})", listenAddress(), io.isEpoll() ? "epoll" : "nio");
     }
 
     /** The address on which it listens, such as {@code 127.0.0.1:30303}. */
     public String listenAddress() {
-        return settings.listen().getHostString() + ":" + settings.listen().getPort();
+        return sockets.listenAddress();
     }
 
-    /** Disconnects the ledgers that are still on it, and returns when its threads are gone and the address is free. */
+    NettyTransport.Settings settings() {
+        return settings;
+    }
+
+    /** The last links that were rejected, which belong to no ledger. */
+    RecentRejections rejections() {
+        return rejections;
+    }
+
+    /** Adds a ledger, which starts to connect. */
+    LedgerPeers attach(List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
+        Objects.requireNonNull(listener, "listener");
+        Hash tag = LinkProofs.tag(context.chainId(), key);
+        synchronized (ledgers) {
+            if (closed) {
+                throw refusal(context, "it is closed");
+            } else if (ledgers.containsKey(tag)) {
+                throw refusal(context, "a node of this ledger is on it already");
+            } else if (ledgers.size() >= MAX_LEDGERS) {
+                throw refusal(context, "it has " + MAX_LEDGERS + " ledgers already");
+            }
+            LedgerPeers ledger = new LedgerPeers(parts, bootstrap, context, listener);
+            ledgers.put(tag, ledger);
+            ledger.io().execute(() -> {
+                parts.knownHosts().changed();
+                List.copyOf(links.values()).forEach(link -> parts.handshake().onLedgerAdded(link, tag));
+                ledger.tend();
+            });
+            return ledger;
+        }
+    }
+
+    private TransportException refusal(NetworkContext context, String reason) {
+        return new TransportException(
+                "cannot put ledger " + context.chainId().shortHex() + " on the port " + listenAddress() + ": " + reason,
+                null);
+    }
+
+    /** Takes a ledger off, and returns when its listener has heard the last. Idempotent. */
+    void detach(LedgerPeers ledger) {
+        io.await(() -> {
+            if (ledgers.remove(LinkProofs.tag(ledger.context().chainId(), key), ledger)) {
+                ledger.close();
+            }
+        });
+    }
+
+    /** The slow round, which is all that idle ledgers cost. */
+    private void tend() {
+        io.schedule(settings.timings().refusedRetry(), this::tend);
+        parts.dialer().tend();
+        ledgers.values().forEach(ledger -> ledger.io().run(ledger::tend));
+    }
+
+    /**
+     * Disconnects the ledgers that are still on it, and returns when its threads are gone and the address is free. Idempotent.
+     *
+     * @throws IllegalStateException when called by a listener on the port's own thread, which cannot wait for its own end
+     */
     @Override
-    public void close() {}
+    public void close() {
+        io.requireOtherThread();
+        synchronized (ledgers) {
+            closed = true;
+        }
+        sockets.close(parts.dialer()::stop, () -> {
+            ledgers.values().forEach(LedgerPeers::close);
+            ledgers.clear();
+        });
+        afterClose.run();
+    }
 }

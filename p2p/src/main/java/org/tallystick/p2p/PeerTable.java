@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.tallystick.model.NodeId;
 
 /**
- * The connections that are up, at most one to a node. Each has a small number, its slot, by which others note in a bit
+ * The channels of a ledger that are up, at most one to a node. Each has a small number, its slot, by which others note in a bit
  * set what they know of it. Changed on the I/O thread, read by any.
  */
 final class PeerTable {
@@ -25,7 +25,7 @@ final class PeerTable {
     private final int places;
     private final Predicate<NodeId> essential;
     private final Predicate<NodeId> member;
-    private final Map<NodeId, Connection> byId = new ConcurrentHashMap<>();
+    private final Map<NodeId, PeerChannel> byId = new ConcurrentHashMap<>();
     private final BitSet slots = new BitSet();
 
     /**
@@ -51,9 +51,9 @@ final class PeerTable {
         return yieldingTo(Rank.ESSENTIAL).isPresent();
     }
 
-    /** Takes a connection out for a node that is to be added, if that outranks it and there is no other place. */
-    Optional<Connection> makePlaceFor(NodeId newcomer) {
-        Optional<Connection> gone = size() >= places ? yieldingTo(rankOf(newcomer)) : Optional.empty();
+    /** Takes a channel out for a node that is to be added, if that outranks it and there is no other place. */
+    Optional<PeerChannel> makePlaceFor(NodeId newcomer) {
+        Optional<PeerChannel> gone = size() >= places ? yieldingTo(rankOf(newcomer)) : Optional.empty();
         gone.ifPresent(this::remove);
         return gone;
     }
@@ -71,19 +71,19 @@ final class PeerTable {
     }
 
     /** A peer of the lowest rank, if that is below a given one. */
-    private Optional<Connection> yieldingTo(Rank rank) {
+    private Optional<PeerChannel> yieldingTo(Rank rank) {
         return byId.values().stream()
-                .min(Comparator.comparing(connection -> rankOf(connection.peer())))
+                .min(Comparator.comparing(channel -> rankOf(channel.peer())))
                 .filter(lowest -> rankOf(lowest.peer()).compareTo(rank) < 0);
     }
 
-    /** The connection to a node, or null. */
-    Connection get(NodeId id) {
+    /** The channel to a node, or null. */
+    PeerChannel get(NodeId id) {
         return byId.get(id);
     }
 
     /** All of them, as they come and go. */
-    Collection<Connection> all() {
+    Collection<PeerChannel> all() {
         return Collections.unmodifiableCollection(byId.values());
     }
 
@@ -91,16 +91,16 @@ final class PeerTable {
         return byId.size();
     }
 
-    void add(Connection connection) {
+    void add(PeerChannel channel) {
         int slot = slots.nextClearBit(0);
         slots.set(slot);
-        connection.setSlot(slot);
-        byId.put(connection.peer(), connection);
+        channel.setSlot(slot);
+        byId.put(channel.peer(), channel);
     }
 
-    void remove(Connection connection) {
-        if (byId.remove(connection.peer(), connection)) {
-            slots.clear(connection.slot());
+    void remove(PeerChannel channel) {
+        if (byId.remove(channel.peer(), channel)) {
+            slots.clear(channel.slot());
         }
     }
 }

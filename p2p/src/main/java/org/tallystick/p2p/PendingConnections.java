@@ -11,18 +11,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Inbound connections that are not up yet. Bounds their number and the TLS handshakes that begin in a second, each of which
+ * Inbound links without a channel. Bounds their number and the TLS handshakes that begin in a second, each of which
  * costs about a millisecond of processor time, and shares both fairly between networks (an IPv4 address, or 64 bits of an
  * IPv6 address). The load of a network is its connections here and its TLS handshakes that began lately. I/O thread only.
  */
 final class PendingConnections {
     private static final long MAX_REST_NANOS = 100_000_000;
 
+    /** The time in which a link that is up opens a channel, if it can. */
+    private static final long CHANCE_NANOS = 2_000_000_000;
+
     private final IoThread io;
     private final int places;
     private final Duration memory;
-    private final Map<Connection, Origin> networks = new LinkedHashMap<>(); // the oldest connection first
-    private final Set<Connection> waiting = new LinkedHashSet<>(); // for TLS
+    private final Map<PeerLink, Origin> networks = new LinkedHashMap<>(); // the oldest connection first
+    private final Set<PeerLink> waiting = new LinkedHashSet<>(); // for TLS
     private final Map<ByteBuffer, Origin> origins = new HashMap<>();
     private boolean busy;
 
@@ -43,10 +46,9 @@ final class PendingConnections {
     }
 
     /** Always has a place; if need be that of the network with the highest load: a silent connection, or the oldest. */
-    void add(Connection connection) {
+    void add(PeerLink connection) {
         if (networks.size() >= places) {
-            // Which removes it. There is no code, as a flood would fill the list of rejections.
-            leastDeserving().cut(null, "closed in favour of another connection");
+            evict(leastDeserving());
         }
         byte[] address = connection.remote().getAddress().getAddress();
         Origin network = origins.computeIfAbsent(ByteBuffer.wrap(address, 0, Math.min(8, address.length)), Origin::new);
@@ -59,8 +61,18 @@ final class PendingConnections {
         });
     }
 
-    /** The connection is up or has ended, or was never here. */
-    void remove(Connection connection) {
+    /** Which removes it. Only a link that is up gets a reason, as a flood would fill the list of rejections. */
+    private static void evict(PeerLink link) {
+        String text = "closed in favour of another connection";
+        if (link.isUp()) {
+            link.end(DisconnectReason.FULL, text);
+        } else {
+            link.cut(null, text);
+        }
+    }
+
+    /** The link has a channel or has ended, or was never here. */
+    void remove(PeerLink connection) {
         waiting.remove(connection);
         lighten(networks.remove(connection));
     }
@@ -71,7 +83,7 @@ final class PendingConnections {
             return;
         }
         busy = true;
-        Connection next = Collections.min(waiting, Comparator.comparingInt(this::load));
+        PeerLink next = Collections.min(waiting, Comparator.comparingInt(this::load));
         waiting.remove(next);
         Origin network = networks.get(next);
         network.load++;
@@ -92,19 +104,21 @@ final class PendingConnections {
         });
     }
 
-    private int load(Connection connection) {
+    private int load(PeerLink connection) {
         return networks.get(connection).load;
     }
 
     /** Runs for each connection of a flood, while a validator waits behind them to be accepted; so it looks nothing up. */
-    private Connection leastDeserving() {
-        Connection found = null;
+    private PeerLink leastDeserving() {
+        PeerLink found = null;
         long lowest = Long.MAX_VALUE;
-        for (Map.Entry<Connection, Origin> entry : networks.entrySet()) {
-            Connection candidate = entry.getKey();
+        long now = io.now();
+        for (Map.Entry<PeerLink, Origin> entry : networks.entrySet()) {
+            PeerLink candidate = entry.getKey();
             @SuppressWarnings("EnumOrdinal") // stages are in their order
             int progress = 2 * candidate.stage().ordinal() + Long.signum(candidate.bytesReceived());
-            long merit = progress - ((long) entry.getValue().load << Integer.SIZE);
+            boolean hadItsChance = candidate.unusedFor(now) > CHANCE_NANOS;
+            long merit = (hadItsChance ? -1 : progress) - ((long) entry.getValue().load << Integer.SIZE);
             if (merit < lowest) {
                 lowest = merit;
                 found = candidate;

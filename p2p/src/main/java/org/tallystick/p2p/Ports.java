@@ -36,49 +36,36 @@ final class Ports {
     private final IoThread io;
     private final NettyTransport.Settings settings;
     private final NodeTls tls;
-    private final Handshake handshake;
-    private final ByteBudget sendBudget;
-    private final ByteBudget unfinishedBudget;
-    private final Set<Connection> sockets =
-            new HashSet<>(); // those not closed yet, even of connections that have ended
+    private final Set<PeerLink> sockets = new HashSet<>(); // those not closed yet, even of connections that have ended
     private final AtomicBoolean closing = new AtomicBoolean();
-    private ConnectionManager switchboard;
-    private Dialer dialer;
+    private LinkEvents events;
     private Channel server;
     private volatile String listenAddress = "";
 
-    Ports(IoThread io, NettyTransport.Settings settings, NodeTls tls, Handshake handshake) {
+    Ports(IoThread io, NettyTransport.Settings settings, NodeTls tls) {
         this.io = io;
         this.settings = settings;
         this.tls = tls;
-        this.handshake = handshake;
-        this.sendBudget = new ByteBudget(settings.limits().totalQueueBytes());
-        this.unfinishedBudget = new ByteBudget(settings.limits().totalUnfinishedBytes());
-    }
-
-    void attach(ConnectionManager toSwitchboard, Dialer toDialer) {
-        switchboard = toSwitchboard;
-        dialer = toDialer;
     }
 
     String listenAddress() {
         return listenAddress;
     }
 
-    /** Listens and starts to dial; leaves nothing behind when it fails. */
-    void open() {
+    /** Listens; leaves nothing behind when it fails. */
+    void open(LinkEvents linkEvents, ChannelHandshake handshake) {
+        events = linkEvents;
         String wanted =
                 settings.listen().getHostString() + ":" + settings.listen().getPort();
         try {
             InetAddress host = InetAddress.getByName(settings.listen().getHostString());
-            bind(new InetSocketAddress(host, settings.listen().getPort()), wanted);
+            bind(new InetSocketAddress(host, settings.listen().getPort()), wanted, handshake);
         } catch (UnknownHostException e) {
             throw failed(wanted, "the host is not known", e);
         }
-        io.execute(dialer::start);
     }
 
-    private void bind(InetSocketAddress address, String wanted) {
+    private void bind(InetSocketAddress address, String wanted, ChannelHandshake handshake) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(io.loop(), io.loop())
                 .channel(io.serverType())
@@ -104,7 +91,7 @@ final class Ports {
     }
 
     private TransportException failed(String address, String reason, Throwable cause) {
-        close();
+        close(() -> {}, () -> {});
         return new TransportException("cannot listen on " + address + ": " + reason, cause);
     }
 
@@ -114,30 +101,26 @@ final class Ports {
             channel.close();
             return;
         }
-        begin(channel, remote, newConnection(null));
+        begin(channel, remote, new PeerLink(events, io::now, null));
     }
 
-    void connect(AddressBook.Entry entry) {
-        Connection connection = newConnection(entry);
+    void connect(DialTarget target) {
+        PeerLink connection = new PeerLink(events, io::now, target);
         Bootstrap bootstrap = new Bootstrap()
                 .group(io.loop())
                 .channel(io.socketType())
                 .disableResolver() // addresses come resolved
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.timings().connect().toMillis())
-                .handler(new Beginning(channel -> begin(channel, entry.address, connection)));
-        bootstrap.connect(entry.address).addListener((ChannelFuture done) -> {
+                .handler(new Beginning(channel -> begin(channel, target.address, connection)));
+        bootstrap.connect(target.address).addListener((ChannelFuture done) -> {
             if (!done.isSuccess()) {
                 io.execute(() -> connection.unreachable(done.cause())); // without a socket this is another thread
             }
         });
     }
 
-    private Connection newConnection(AddressBook.Entry dialled) {
-        return new Connection(switchboard, settings.limits(), io::now, dialled, sendBudget, unfinishedBudget);
-    }
-
-    private void begin(Channel channel, InetSocketAddress remote, Connection connection) {
+    private void begin(Channel channel, InetSocketAddress remote, PeerLink connection) {
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK);
         channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(1 << 10, 4 << 10, 64 << 10));
@@ -147,28 +130,29 @@ final class Ports {
         connection.install(channel, remote, () -> tls.newHandler(!connection.isInbound()));
         sockets.add(connection);
         connection.whenClosed(() -> sockets.remove(connection));
-        switchboard.onOpened(connection);
-        handshake.onOpened(connection);
+        events.onUnused(connection);
     }
 
-    /** Closes everything and waits until the thread is gone. Idempotent; a second caller waits as well. */
-    void close() {
-        if (io.isCurrent()) {
-            throw new IllegalStateException("close() was called by the listener on the transport's own thread");
-        }
-        if (closing.compareAndSet(false, true) && !io.execute(this::closeAll)) {
+    /**
+     * Closes everything and waits until the thread is gone. Idempotent; a second caller waits as well.
+     *
+     * @param before runs on the thread before the links end
+     * @param after runs there when they have
+     */
+    void close(Runnable before, Runnable after) {
+        if (closing.compareAndSet(false, true) && !io.execute(() -> closeAll(before, after))) {
             LOG.debug("the thread had ended already");
         }
         io.join();
     }
 
-    private void closeAll() {
+    private void closeAll(Runnable before, Runnable after) {
         if (server != null) {
             server.close();
         }
-        dialer.stop();
-        List<Connection> open = switchboard.open();
-        open.forEach(connection -> connection.end(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
+        io.run(before);
+        List.copyOf(sockets).forEach(link -> link.end(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
+        io.run(after);
         // Peers close when they have read the goodbye; those that do not are not waited for.
         Countdown countdown = new Countdown(sockets.size(), io::stop);
         List.copyOf(sockets).forEach(connection -> connection.whenClosed(countdown::countDown));

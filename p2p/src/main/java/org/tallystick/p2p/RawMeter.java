@@ -5,26 +5,25 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 
 /**
  * Stands between the socket and TLS: keeps the first bytes of an inbound connection until TLS may begin, counts the bytes
- * of both directions, and bounds what a peer may send before its connection is up. During the TLS handshake more than
+ * that come, and bounds what a peer may send before its connection is up. During the TLS handshake more than
  * that is an attack, as an honest peer then waits for an answer; the connection ends. After it the peer may have let us
  * in already and send at full speed, while its own ready still waits for a thread of this node's; so then nothing more
  * is read until the connection is up, or its deadline ends it.
  */
 final class RawMeter extends ChannelDuplexHandler {
-    /** The most bytes that a node may send before it is admitted. */
+    /** The most bytes that a peer may send before its link is up. */
     static final int MAX_UNADMITTED = 64 << 10;
 
-    private final Connection connection;
+    private final PeerLink connection;
     private ChannelHandlerContext context;
     private boolean held;
     private ByteBuf first = Unpooled.EMPTY_BUFFER; // null once TLS has begun
 
-    RawMeter(Connection connection) {
+    RawMeter(PeerLink connection) {
         this.connection = connection;
     }
 
@@ -38,7 +37,7 @@ final class RawMeter extends ChannelDuplexHandler {
         int bytes = ((ByteBuf) message).readableBytes();
         long total = connection.received(bytes);
         if (total > MAX_UNADMITTED && !connection.isUp()) {
-            if (connection.stage() == Connection.Stage.SECURING) {
+            if (connection.stage() == PeerLink.Stage.SECURING) {
                 ((ByteBuf) message).release();
                 connection.cut(
                         DisconnectReason.HANDSHAKE_FAILED, "more than " + MAX_UNADMITTED + " bytes of handshake");
@@ -89,14 +88,6 @@ final class RawMeter extends ChannelDuplexHandler {
             held = false;
             context.channel().config().setAutoRead(true);
         }
-    }
-
-    @Override
-    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) throws Exception {
-        if (message instanceof ByteBuf buffer) {
-            connection.sent(buffer.readableBytes());
-        }
-        super.write(ctx, message, promise);
     }
 
     /** Closes the socket without a word to TLS, which would wait for room to write. */

@@ -7,13 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.NodeId;
 
 /**
- * The last rejections, for people; half of the places are for addresses of members. Logs a rejection once, and again when its
+ * The last rejections of a ledger or of a port, for people; half of the places are for addresses of members. Logs a rejection once, and again when its
  * reason has changed or the node was connected in between. For any thread.
  */
 final class RecentRejections {
@@ -21,6 +22,9 @@ final class RecentRejections {
     private static final int KEPT = 32;
     private static final int MAX_LOGGED = 256;
 
+    private final String owner;
+    private final KnownHosts members;
+    private final LongSupplier wallClock;
     private final Object lock = new Object();
     private final Deque<ConnectionRejection> ofMembers = new ArrayDeque<>(); // guarded by lock
     private final Deque<ConnectionRejection> ofStrangers = new ArrayDeque<>(); // guarded by lock
@@ -33,39 +37,49 @@ final class RecentRejections {
                 }
             };
 
-    void note(Connection connection, boolean member, Ending ending, long nowMillis) {
+    /** {@code owner} begins each line in the log. */
+    RecentRejections(String owner, KnownHosts members, LongSupplier wallClock) {
+        this.owner = owner;
+        this.members = members;
+        this.wallClock = wallClock;
+    }
+
+    /** {@code node} is null if none has proven its key. I/O thread only. */
+    void note(PeerLink link, NodeId node, Ending ending) {
         ConnectionRejection rejection = new ConnectionRejection(
-                nowMillis,
-                connection.address(),
-                Optional.ofNullable(connection.peer()),
+                wallClock.getAsLong(),
+                link.address(),
+                Optional.ofNullable(node),
                 ending.byUs(),
                 ending.code(),
                 ending.text());
         boolean first;
-        Deque<ConnectionRejection> last = member ? ofMembers : ofStrangers;
+        Deque<ConnectionRejection> last = members.contains(link.remote().getAddress()) ? ofMembers : ofStrangers;
         synchronized (lock) {
             if (last.size() == KEPT) {
                 last.removeFirst();
             }
             last.addLast(rejection);
-            String who = rejection
-                    .peer()
-                    .map(Object::toString)
-                    .orElse(connection.remote().getAddress().getHostAddress());
+            String who = node == null ? hostOf(link) : node.toString();
             first = logged.put(who, rejection.code()) != rejection.code();
         }
-        String format = rejection.byUs() ? "rejected {} at {}: {}, {}" : "rejected by {} at {}: {}, {}";
-        String peer = rejection.peer().map(id -> id.shortHex()).orElse("a node that did not prove its id");
+        String format = rejection.byUs() ? "{}: rejected {} at {}: {}, {}" : "{}: rejected by {} at {}: {}, {}";
+        String peer = rejection.peer().map(id -> id.shortHex()).orElse("a peer");
         if (first) {
-            LOG.warn(format, peer, rejection.address(), rejection.code(), rejection.text());
+            LOG.warn(format, owner, peer, rejection.address(), rejection.code(), rejection.text());
         } else {
-            LOG.debug(format, peer, rejection.address(), rejection.code(), rejection.text());
+            LOG.debug(format, owner, peer, rejection.address(), rejection.code(), rejection.text());
         }
     }
 
-    void onConnected(NodeId peer) {
+    private static String hostOf(PeerLink link) {
+        return link.remote().getAddress().getHostAddress();
+    }
+
+    void onConnected(PeerLink link, NodeId peer) {
         synchronized (lock) {
             logged.remove(peer.toString());
+            logged.remove(hostOf(link));
         }
     }
 

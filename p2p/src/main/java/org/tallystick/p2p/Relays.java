@@ -26,8 +26,8 @@ final class Relays {
     private final NodeRuntime runtime;
     private final PeerTable peers;
     private final SafeListener listener;
-    private final Map<Connection, Rate> asked = new HashMap<>();
-    private final Map<Connection, Rate> received = new HashMap<>();
+    private final Map<PeerChannel, Rate> asked = new HashMap<>();
+    private final Map<PeerChannel, Rate> received = new HashMap<>();
     private final Map<DeadEnd, Long> deadEnds = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -46,13 +46,13 @@ final class Relays {
 
     /** Sends to a node through any peer that has not said lately that it has no connection to it. */
     void send(NodeId target, byte[] payload) {
-        Connection direct = peers.get(target);
+        PeerChannel direct = peers.get(target);
         if (direct != null) {
             direct.offer(Frames.direct(MessageKind.CONSENSUS, payload)); // it has connected in the meantime
             return;
         }
         long now = io.now();
-        List<Connection> candidates = new ArrayList<>(peers.all());
+        List<PeerChannel> candidates = new ArrayList<>(peers.all());
         candidates.removeIf(peer -> {
             Long since = deadEnds.get(new DeadEnd(target, peer.peer()));
             return since != null && now - since < DEAD_END_NANOS;
@@ -63,13 +63,13 @@ final class Relays {
     }
 
     /** A peer asks to hand a message on. */
-    void onRelay(Connection from, ByteBuf body) throws ProtocolViolation {
+    void onRelay(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         NodeId target = Frames.readTarget(body);
         byte[] payload = Frames.readSecond(body, MAX_BYTES);
         if (!rateOf(asked, from).allows(payload.length, io.now())) {
             return;
         }
-        Connection to = peers.get(target);
+        PeerChannel to = peers.get(target);
         if (to == null || to == from) {
             from.offer(Frames.unreachable(target));
         } else {
@@ -78,7 +78,7 @@ final class Relays {
     }
 
     /** A peer hands a message on to this node. */
-    void onRelayed(Connection from, ByteBuf body) throws ProtocolViolation {
+    void onRelayed(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         byte[] payload = Frames.readPayload(body, MAX_BYTES);
         if (rateOf(received, from).allows(payload.length, io.now())) {
             listener.onRelayed(from.peer(), payload);
@@ -86,19 +86,19 @@ final class Relays {
     }
 
     /** A peer has no connection to a node. */
-    void onUnreachable(Connection from, ByteBuf body) throws ProtocolViolation {
+    void onUnreachable(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Unreachable message = Frames.read(Wire.Unreachable.parser(), body);
         DeadEnd end = new DeadEnd(Frames.readId(message.getTarget().toByteArray()), from.peer());
         deadEnds.remove(end); // so that it becomes the youngest
         deadEnds.put(end, io.now());
     }
 
-    void onDown(Connection peer) {
+    void onDown(PeerChannel peer) {
         asked.remove(peer);
         received.remove(peer);
     }
 
-    private Rate rateOf(Map<Connection, Rate> rates, Connection peer) {
+    private Rate rateOf(Map<PeerChannel, Rate> rates, PeerChannel peer) {
         return rates.computeIfAbsent(peer, p -> new Rate(io.now()));
     }
 

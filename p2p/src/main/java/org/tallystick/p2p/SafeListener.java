@@ -1,5 +1,6 @@
 package org.tallystick.p2p;
 
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
@@ -46,8 +47,13 @@ final class SafeListener implements NetworkListener {
 
     @Override
     public boolean wants(Topic topic, Hash id) {
+        return ask(() -> delegate.wants(topic, id));
+    }
+
+    /** The ledger's answer to a question; false if it throws. */
+    boolean ask(BooleanSupplier question) {
         try {
-            return delegate.wants(topic, id);
+            return question.getAsBoolean();
         } catch (RuntimeException e) {
             LOG.error("the network listener failed", SafeText.thrown(e));
             return false;

@@ -1,11 +1,11 @@
 package org.tallystick.p2p;
 
 /**
- * The queues of a connection, in the order in which they are served. Messages of one lane stay in order; a message of an
+ * The queues of a channel, in the order in which they are served. Messages of one lane stay in order; a message of an
  * earlier lane overtakes those of later lanes, even between the segments of a large one.
  */
 enum SendPriority {
-    /** Consensus messages and what keeps the connection itself going. */
+    /** Consensus messages. */
     URGENT,
     /** Small messages: status, requests, announcements. */
     PROMPT,

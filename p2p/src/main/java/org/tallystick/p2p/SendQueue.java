@@ -8,15 +8,15 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The send queues of a peer: one for each priority, each bounded in bytes, all bounded together with those of the other
- * peers. Any thread adds; the I/O thread takes out segment by segment, the most urgent first.
+ * The send queues of a channel: one for each priority, each bounded in bytes, all bounded together with those of the ledger's
+ * other peers. Any thread adds; the I/O thread takes out segment by segment, the most urgent first, while the peer's credit lasts.
  */
 final class SendQueue {
     /** The result of offering a frame. */
     enum Offer {
         /** It waits. */
         QUEUED,
-        /** Its lane is full, or the connection has ended; it is gone. */
+        /** Its lane is full, or the channel has ended; it is gone. */
         DROPPED,
         /** It is one that a peer must not miss, and its lane is full: the peer has to be shed. */
         OVERFLOW,
@@ -29,13 +29,20 @@ final class SendQueue {
 
     private static final int FIRST_ROOM = 1 << 10;
 
+    /** The last credit is for urgent frames only. */
+    private static final int URGENT_CREDIT = ReceiveWindow.SIZE / 8;
+
+    private final int channel;
     private final Object lock = new Object();
-    private final ByteBudget shared;
+    private final ByteBudget.Share shared;
     private final Map<SendPriority, Queue> queues = new EnumMap<>(SendPriority.class); // contents guarded by lock
-    private boolean draining; // guarded by lock: a task that drains is under way
+    private boolean draining; // guarded by lock: it has a turn at the socket, or will get one
+    private int credit = ReceiveWindow.SIZE; // guarded by lock
+    private long bytesSent; // guarded by lock
     private boolean closed; // guarded by lock
 
-    SendQueue(TransportLimits limits, ByteBudget shared) {
+    SendQueue(int channel, TransportLimits limits, ByteBudget.Share shared) {
+        this.channel = channel;
         this.shared = shared;
         queues.put(SendPriority.URGENT, new Queue(limits.urgentQueueBytes()));
         queues.put(SendPriority.PROMPT, new Queue(limits.promptQueueBytes()));
@@ -61,12 +68,7 @@ final class SendQueue {
         }
     }
 
-    /** Whether what waits for all peers together leaves room for a frame. */
-    boolean hasSharedRoom(OutFrame frame) {
-        return shared.hasRoom(frame.cost());
-    }
-
-    /** Whether the caller has to start a drain: there is something to write, and no drain is running. */
+    /** Whether the caller has to give it turns at the socket, since it has none. */
     boolean beginDrain() {
         synchronized (lock) {
             if (draining || closed) {
@@ -77,45 +79,50 @@ final class SendQueue {
         }
     }
 
-    /** Marks the drain as ended; the next frame starts another. */
-    void endDrain() {
-        synchronized (lock) {
-            draining = false;
-        }
-    }
-
     /**
-     * The next segments to write, or null when nothing waits. Small ones go together, so that a burst of votes or
-     * transactions costs one TLS record and not one each. I/O thread only.
+     * The segments of its next turn; null, which ends its turns, when nothing waits or there is no credit. Small ones go
+     * together, so that a burst of votes or transactions costs one TLS record and not one each. I/O thread only.
      */
     ByteBuf next(ByteBufAllocator allocator) {
         ByteBuf out = null;
         while (out == null || out.readableBytes() < TOGETHER) {
             OutFrame frame;
             int from;
+            int size;
             synchronized (lock) {
                 Queue queue = firstWaiting();
-                if (queue == null) {
+                if (queue == null || !hasCreditFor(queue)) {
+                    draining = out != null;
                     return out;
                 }
                 frame = queue.frames.peek();
                 from = queue.written;
-                if (out != null && Segments.size(frame, from) > TOGETHER) {
+                size = Segments.CHANNEL_HEADER + Segments.length(frame, from);
+                if (out != null && size > TOGETHER) {
                     return out;
                 }
                 advance(queue, frame);
             }
             if (out == null) {
-                out = allocator.buffer(Math.max(FIRST_ROOM, Segments.size(frame, from)));
+                out = allocator.buffer(Math.max(FIRST_ROOM, size));
             }
-            Segments.write(out, frame, from);
+            Segments.write(out, channel, frame, from);
         }
         return out;
     }
 
+    private boolean hasCreditFor(Queue queue) {
+        OutFrame frame = queue.frames.element();
+        int reserve = frame.type().lane() == SendPriority.URGENT ? 0 : URGENT_CREDIT;
+        return ReceiveWindow.cost(Segments.length(frame, queue.written)) <= credit - reserve;
+    }
+
     private void advance(Queue queue, OutFrame frame) {
-        queue.written += Segments.MAX_BODY;
-        if (queue.written >= frame.size()) {
+        int length = Segments.length(frame, queue.written);
+        credit -= ReceiveWindow.cost(length);
+        bytesSent += Segments.CHANNEL_HEADER + length;
+        queue.written += length;
+        if (queue.written == frame.size()) {
             queue.frames.remove();
             queue.written = 0;
             queue.bytes -= frame.cost();
@@ -123,9 +130,29 @@ final class SendQueue {
         }
     }
 
-    boolean isEmpty() {
+    int credit() {
         synchronized (lock) {
-            return firstWaiting() == null;
+            return credit;
+        }
+    }
+
+    void addCredit(int units) {
+        synchronized (lock) {
+            credit += units;
+        }
+    }
+
+    /** Whether a frame waits for credit. */
+    boolean lacksCredit() {
+        synchronized (lock) {
+            Queue queue = firstWaiting();
+            return queue != null && !hasCreditFor(queue);
+        }
+    }
+
+    long bytesSent() {
+        synchronized (lock) {
+            return bytesSent;
         }
     }
 
@@ -164,7 +191,7 @@ final class SendQueue {
 
     private static final class Queue {
         final long limit;
-        final Deque<OutFrame> frames = new ArrayDeque<>();
+        final Deque<OutFrame> frames = new ArrayDeque<>(4);
         long bytes;
         int written; // of the first frame
 

@@ -1,10 +1,12 @@
 package org.tallystick.p2p;
 
 /**
- * The resource limits of a transport. Each limit says what happens at it; none may be zero or negative.
+ * The resource limits of a transport. Each limit says what happens at it; none may be zero or negative. On a
+ * {@link PeerPort} the handshakes and the two totals are those of all ledgers, and a ledger holds no more of a total than is still
+ * free; the other limits hold for each ledger.
  *
  * @param maxPeers connections that are up; further ones are rejected with the reason {@code FULL}
- * @param maxHandshakes inbound connections that are not up yet, and TLS handshakes begun in a second; as many again are
+ * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes begun in a second; as many again are
  *     kept for addresses of validators and those given to this node. A further connection takes the place of one from the
  *     address that uses the most
  * @param maxAddresses addresses learned from peers; further ones are ignored
@@ -15,8 +17,8 @@ package org.tallystick.p2p;
  *     the peer with the most is shed when a consensus message needs the room, and anything else is dropped
  * @param totalUnfinishedBytes what all peers together have sent of large messages that are not complete; at the limit the
  *     peer that holds the most of it is cut off
- * @param inboundBytesPerSecond what is read from one peer, with a reserve of one second; above it reading pauses
- * @param inboundFramesPerSecond the same, counted in frames
+ * @param inboundBytesPerSecond what is read from one peer, with a reserve of one second; above it the peer waits for credit
+ * @param inboundFramesPerSecond the same, counted in segments of frames
  * @param transactionStoreBytes published transactions kept to be served, which peers ask for at once or not at all; the
  *     oldest make way
  * @param blockStoreBytes published blocks kept to be served; the oldest make way, but the newest is kept whatever its size

@@ -6,13 +6,13 @@ import java.time.Duration;
  * The timeouts of a transport. None may be zero or negative.
  *
  * @param connect for a TCP connection that it dials
- * @param handshake from there until the connection is up
+ * @param handshake from there, or from the end of its last channel, until a ledger has a channel on the connection
  * @param keepAlive without a byte from a peer, until it is asked for a sign of life
  * @param silence without a byte from a peer, until it is disconnected
- * @param writeStall for a peer to read on when its socket is full; then it is shed
+ * @param writeStall for a peer to read on when its socket is full, or to give credit that a channel waits for; then it is shed
  * @param firstRetry before a failed address is dialled again; doubles with each failure, less up to half at random
  * @param lastRetry the longest of these waits
- * @param refusedRetry the wait after a rejection that will not pass in a moment, such as for another chain
+ * @param refusedRetry the wait after a rejection that will not pass in a moment, such as a ban
  * @param request for an announced item that was asked for; then the next peer that announced it is asked
  * @param announce the longest that an announcement waits for others to go with it
  * @param ban how long a peer that broke the rules has to stay away

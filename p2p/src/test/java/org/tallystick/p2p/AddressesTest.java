@@ -114,13 +114,7 @@ class AddressesTest extends TransportTestBase {
         Duration minute = Duration.ofMinutes(1);
         TestNode node = start(1, timed(t -> t.withKeepAlive(minute, minute.multipliedBy(2))));
         InetSocketAddress address = free(1);
-        peerOf(
-                node,
-                2,
-                RawPeer.hello(CHAIN)
-                        .setListenHost("127.0.0.1")
-                        .setListenPort(address.getPort())
-                        .build());
+        peerOf(node, 2, address.getPort());
         awaitConnected(node, start(3, at(address)));
     }
 
@@ -148,20 +142,22 @@ class AddressesTest extends TransportTestBase {
         TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
         TestNode node = start(1, transport().bootstrap(List.of(nobody, addressOf(otherChain))));
         awaitAttempt(node, "127.0.0.21:" + nobody.getPort() + ": Connection refused");
-        awaitAttempt(node, "here is chain");
+        awaitAttempt(node, "does not hold this ledger");
         assertThat(node.network().attempts()).hasSize(2);
     }
 
     @Test
     void strangersDoNotPushOutTheRefusalsOfKnownAddresses() throws Exception {
-        TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
+        TestNode otherVersion = start(2, CHAIN, 7, id -> true, transport());
         TestNode node = start(
                 1,
-                timed(t -> t.withRetry(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMinutes(1)), otherChain));
+                timed(
+                        t -> t.withRetry(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMinutes(1)),
+                        otherVersion));
         await(
                 "the rejection",
-                () -> rejected(node, true, DisconnectReason.WRONG_CHAIN)
-                        || rejected(node, false, DisconnectReason.WRONG_CHAIN));
+                () -> rejected(node, true, DisconnectReason.WRONG_VERSION)
+                        || rejected(node, false, DisconnectReason.WRONG_VERSION));
         for (int i = 0; i < 70; i++) {
             try (Socket stranger = new Socket()) {
                 stranger.bind(new InetSocketAddress(host(20), 0));
@@ -173,6 +169,6 @@ class AddressesTest extends TransportTestBase {
         await("the strangers", () -> rejected(node, true, DisconnectReason.HANDSHAKE_FAILED));
         assertThat(rejections(node))
                 .hasSizeLessThanOrEqualTo(64)
-                .anyMatch(r -> r.code() == DisconnectReason.WRONG_CHAIN);
+                .anyMatch(r -> r.code() == DisconnectReason.WRONG_VERSION);
     }
 }

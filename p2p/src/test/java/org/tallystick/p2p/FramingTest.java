@@ -58,12 +58,30 @@ class FramingTest extends TransportTestBase {
     }
 
     @Test
-    void aFrameAboveTheCapOfItsTypeEndsTheConnectionBeforeItComes() throws Exception {
-        peer.sendBytes(ByteBuffer.allocate(5)
-                .putInt(MessageKind.STATUS.maxBytes() + 100)
-                .put((byte) FrameType.STATUS.code())
-                .array());
+    void aFrameAboveTheCapOfItsTypeEndsTheConnection() throws Exception {
+        peer.sendSegment(FrameType.STATUS.code(), new byte[MessageKind.STATUS.maxBytes() + 100]);
         assertCutOff("above " + FrameType.STATUS.maxBytes());
+    }
+
+    @Test
+    void aFrameOfTheLinkAboveItsCapEndsTheConnectionBeforeItComes() throws Exception {
+        peer.sendBytes(ByteBuffer.allocate(5)
+                .putInt(1_000)
+                .put((byte) FrameType.OFFER.code())
+                .array());
+        assertCutOff("above " + FrameType.OFFER.maxBytes());
+    }
+
+    @Test
+    void aFrameOfAChannelThatWasNeverOpenEndsTheConnection() throws Exception {
+        peer.use(77).send(Frames.direct(MessageKind.STATUS, new byte[1]));
+        assertCutOff("channel 77, which is not open");
+    }
+
+    @Test
+    void creditForWhatWasNeverSentEndsTheConnection() throws Exception {
+        peer.send(Frames.credit(peer.channel(), ReceiveWindow.MIN_GRANT));
+        assertCutOff("which were not sent");
     }
 
     @Test
@@ -91,7 +109,7 @@ class FramingTest extends TransportTestBase {
     @Test
     void aFrameInsideAnotherOfItsLaneEndsTheConnection() throws Exception {
         peer.sendSegment(FrameType.CONSENSUS.code() | Segments.MORE, FULL);
-        peer.send(FrameType.PING, Wire.Ping.getDefaultInstance());
+        peer.send(Frames.relayed(new byte[1]));
         assertCutOff("inside one of type CONSENSUS");
     }
 
@@ -161,7 +179,7 @@ class FramingTest extends TransportTestBase {
             assertThat(code).isEqualTo(i < 2 ? DisconnectReason.VIOLATION : DisconnectReason.BANNED);
             await("the end", () -> !node.listener().up().contains(idOf(3)));
         }
-        assertThat(connect(node, 3).readGoodbye()).isEqualTo(DisconnectReason.BANNED);
+        assertThat(connect(node).link().offer(CHAIN, key(3)).readGoodbye()).isEqualTo(DisconnectReason.BANNED);
     }
 
     private void assertCutOff(String reason) throws Exception {

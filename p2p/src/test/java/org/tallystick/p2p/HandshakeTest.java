@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,15 +20,12 @@ class HandshakeTest extends TransportTestBase {
     private static final Hash OTHER_CHAIN = Hash.fromHex("0d".repeat(32));
 
     @Test
-    void bothSidesLearnThatTheirChainsDiffer() {
+    void theOperatorsOfBothSidesLearnThatTheirChainsDiffer() {
         TestNode node1 = start(1, transport());
         TestNode node2 = start(2, OTHER_CHAIN, 1, id -> true, transport(node1));
-        await(
-                "the reason on both sides",
-                () -> knowsWhy(node1, DisconnectReason.WRONG_CHAIN) && knowsWhy(node2, DisconnectReason.WRONG_CHAIN));
-        ConnectionRejection rejection = rejections(node1).get(0);
-        assertThat(rejection.text()).contains(CHAIN.toHex()).contains(OTHER_CHAIN.toHex());
-        assertThat(rejection.peer()).isEqualTo(Optional.of(node2.id()));
+        await("the reason", () -> rejected(node1, true, DisconnectReason.WRONG_CHAIN));
+        assertThat(rejections(node1).get(0).peer()).isEqualTo(Optional.empty());
+        assertThat(node2.network().attempts()).singleElement().asString().contains("does not hold this ledger");
         assertThat(node1.listener().connected()).isEmpty();
         assertThat(node2.listener().connected()).isEmpty();
     }
@@ -46,20 +44,22 @@ class HandshakeTest extends TransportTestBase {
     @Test
     void aPeerWithOtherFramesIsToldSoBeforeAnythingElse() throws Exception {
         TestNode node = start(1, transport());
-        RawPeer peer = connect(node, 2);
-        peer.send(FrameType.HELLO, RawPeer.hello(OTHER_CHAIN).setWireVersion(99).build());
+        RawPeer peer = connect(node);
+        peer.send(FrameType.HELLO, RawPeer.hello().setWireVersion(99).build());
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.WRONG_VERSION);
     }
 
     @Test
-    void aNodeThatIsNotAdmittedIsToldSo() {
-        TestNode node1 = start(1, CHAIN, 1, id -> false, transport());
+    void aNodeThatIsNotAdmittedIsNamedToTheOperatorAndLetInOnceItIs() {
+        AtomicBoolean admitted = new AtomicBoolean();
+        TestNode node1 = start(1, CHAIN, 1, id -> admitted.get(), transport());
         TestNode node2 = start(2, transport(node1));
-        await(
-                "the reason on both sides",
-                () -> rejected(node1, true, DisconnectReason.NOT_ADMITTED)
-                        && rejected(node2, false, DisconnectReason.NOT_ADMITTED));
-        assertThat(rejections(node2).get(0).text()).contains(node2.id().toString());
+        await("the reason", () -> rejected(node1, true, DisconnectReason.NOT_ADMITTED));
+        assertThat(rejections(node1).get(0).text()).contains(node2.id().toString());
+        assertThat(rejections(node2)).isEmpty();
+        assertThat(node2.network().attempts()).singleElement().asString().contains("does not admit");
+        admitted.set(true);
+        awaitConnected(node1, node2);
     }
 
     @Test
@@ -95,7 +95,7 @@ class HandshakeTest extends TransportTestBase {
     @Test
     void aNodeDoesNotConnectWithItself() throws Exception {
         TestNode node1 = start(1, transport());
-        RawPeer itself = connect(node1, 1);
+        RawPeer itself = connect(node1).link().offer(CHAIN, key(1));
         assertThat(itself.readGoodbye()).isEqualTo(DisconnectReason.SELF);
         assertThat(node1.listener().connected()).isEmpty();
     }
@@ -151,15 +151,34 @@ class HandshakeTest extends TransportTestBase {
     @Test
     void aPeerThatGreetsAndNeverGoesOnIsGivenUp() throws Exception {
         TestNode node = start(1, timed(t -> t.withHandshake(Duration.ofSeconds(1), Duration.ofSeconds(2))));
-        RawPeer peer = connect(node, 2);
+        RawPeer peer = connect(node);
         peer.expect(FrameType.HELLO);
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.HANDSHAKE_FAILED);
     }
 
     @Test
+    void aLinkWithoutAChannelEnds() throws Exception {
+        TestNode node = start(1, timed(t -> t.withHandshake(Duration.ofSeconds(1), Duration.ofSeconds(2))));
+        RawPeer peer = connect(node).link().offer(OTHER_CHAIN, key(2));
+        assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.UNUSED);
+    }
+
+    @Test
+    void aLinkWhoseLastChannelHasEndedCountsAsAStrangersAgain() throws Exception {
+        Duration minute = Duration.ofMinutes(1);
+        TestNode node = start(
+                1, timed(t -> t.withHandshake(minute, minute)).limits(TransportLimits.DEFAULT.withMaxHandshakes(1)));
+        RawPeer peer = peerOf(node, 2);
+        peer.send(Frames.close(peer.channel(), DisconnectReason.OTHER, "for now"));
+        peer.roundTrip();
+        connect(node);
+        assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.FULL);
+    }
+
+    @Test
     void framesBeforeTheHandshakeAreRefused() throws Exception {
         TestNode node = start(1, transport());
-        RawPeer peer = connect(node, 2);
+        RawPeer peer = connect(node);
         peer.send(FrameType.PING, Wire.Ping.getDefaultInstance());
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.VIOLATION);
         await("the reason", () -> rejected(node, true, DisconnectReason.VIOLATION));
@@ -170,7 +189,7 @@ class HandshakeTest extends TransportTestBase {
     void aSecondHelloIsRefused() throws Exception {
         TestNode node = start(1, transport());
         RawPeer peer = peerOf(node, 2);
-        peer.send(FrameType.HELLO, RawPeer.hello(CHAIN).build());
+        peer.send(FrameType.HELLO, RawPeer.hello().build());
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.VIOLATION);
     }
 

@@ -13,7 +13,7 @@ import org.tallystick.spi.transport.Topic;
 class ItemCacheTest {
     private static final int SALT = 0x5bd1e995;
 
-    private final ItemCache cache = new ItemCache(100, 1_000, 70, SALT);
+    private final ItemCache cache = new ItemCache(100, 1_000, 70, SALT, new ByteBudget(1 << 20).share());
 
     @Test
     void theLatestItemsAreRememberedAndNoOthers() {
@@ -34,7 +34,7 @@ class ItemCacheTest {
 
     @Test
     void whatIsRememberedStaysSoWhileRoomIsMadeForMore() {
-        ItemCache large = new ItemCache(5_000, 1_000, 70, SALT);
+        ItemCache large = new ItemCache(5_000, 1_000, 70, SALT, new ByteBudget(1 << 20).share());
         for (int i = 0; i < 12_000; i++) {
             large.setKnown(large.note(TransportTestBase.item(i)), i % 70);
             if (i % 997 == 0 || i == 11_999) {
@@ -102,6 +102,23 @@ class ItemCacheTest {
         store(1, 100);
         assertThat(cache.frame(TransportTestBase.item(5_000))).isNull();
         assertThat(cache.frame(TransportTestBase.item(1))).isNotNull();
+    }
+
+    @Test
+    void aSmallShareKeepsFewerIdsAndItemsAndIsGivenBack() {
+        ByteBudget budget = new ByteBudget(40_000);
+        ByteBudget.Share neighbour = budget.share();
+        ItemCache modest = new ItemCache(65_536, 1 << 20, 64, SALT, budget.share());
+        for (int i = 0; i < 1_000; i++) {
+            Hash id = TransportTestBase.item(i);
+            modest.note(id);
+            modest.store(id, Frames.item(Topic.TRANSACTIONS, id, new byte[100]));
+        }
+        assertThat(modest.find(TransportTestBase.item(0))).isEqualTo(ItemCache.ABSENT);
+        assertThat(modest.frame(TransportTestBase.item(990))).isNotNull();
+        assertThat(neighbour.allowance()).isGreaterThanOrEqualTo(20_000);
+        modest.close();
+        assertThat(neighbour.allowance()).isEqualTo(40_000);
     }
 
     private void store(int number, int size) {

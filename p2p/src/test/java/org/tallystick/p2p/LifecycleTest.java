@@ -135,7 +135,7 @@ class LifecycleTest extends TransportTestBase {
         SystemRuntime runtime = closing(new SystemRuntime("erring", (thread, e) -> heard.add(e)));
         IoThread io = new IoThread("erring-io", runtime, true);
         Error error = new StackOverflowError("on purpose");
-        Inbox inbox = new Inbox(io, 1_000);
+        Inbox inbox = new Inbox(io, new ByteBudget(1_000).share());
         inbox.offer(1, () -> {
             throw error;
         });

@@ -86,7 +86,7 @@ class PeerReputationTest {
 
     @Test
     void theBookLearnsABoundedNumberOfAddressesAndForgetsThoseThatFailFirst() {
-        AddressBook book = new AddressBook(2);
+        AddressBook book = new AddressBook(2, entry -> {});
         book.addGiven("192.0.2.1", 1);
         AddressBook.Entry first = book.learn("192.0.2.2", 1);
         assertThat(book.learn("192.0.2.3", 1)).isNotNull();

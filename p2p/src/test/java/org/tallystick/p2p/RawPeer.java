@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -19,16 +22,23 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 
-/** The other end of a connection, written without the transport, which can misbehave in every way. */
+/** The other end of a link, written without the transport, which can misbehave in every way. */
 final class RawPeer implements AutoCloseable {
     private static final char[] PASSWORD = "irrelevant".toCharArray();
 
     private final SSLSocket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
+    private final LinkChannels numbers = new LinkChannels(false);
+    private PublicKey ownPort;
+    private LinkProofs proofs;
+    private LinkProofs otherSide;
+    private int channel;
 
     private RawPeer(SSLSocket socket) throws IOException {
         this.socket = socket;
@@ -38,20 +48,33 @@ final class RawPeer implements AutoCloseable {
 
     /** A frame as it was read. */
     @SuppressWarnings("ArrayRecordComponent") // nobody compares these
-    record Frame(FrameType type, byte[] body) {
-        Wire.Goodbye goodbye() throws IOException {
-            return Wire.Goodbye.parseFrom(body);
-        }
-
+    record Frame(FrameType type, int channel, byte[] body) {
+        /** The reason, if it ends the link or a channel; else null. */
         DisconnectReason code() throws IOException {
-            return type == FrameType.GOODBYE ? DisconnectReason.ofCode(goodbye().getCode()) : null;
+            return switch (type) {
+                case GOODBYE ->
+                    DisconnectReason.ofCode(Wire.Goodbye.parseFrom(body).getCode());
+                case CLOSE -> DisconnectReason.ofCode(Wire.Close.parseFrom(body).getCode());
+                default -> null;
+            };
         }
     }
 
-    /** Connects and proves a node key. */
-    static RawPeer connect(InetSocketAddress address, PrivateKey key) throws Exception {
-        return connect(
-                address, contextOf(SelfSignedCertificate.toJca(key), SelfSignedCertificate.of(key)), socket -> {});
+    /** Connects and proves a port key. */
+    static RawPeer connect(InetSocketAddress address, PrivateKey portKey) throws Exception {
+        SSLContext context = contextOf(SelfSignedCertificate.toJca(portKey), SelfSignedCertificate.of(portKey));
+        RawPeer peer = connect(address, context, socket -> {});
+        peer.ownPort = portKey.publicKey();
+        return peer;
+    }
+
+    /** The listening side, whose socket shows a port key. */
+    static RawPeer accepted(SSLSocket socket, PrivateKey portKey) throws IOException {
+        socket.setNeedClientAuth(true);
+        socket.setSoTimeout(20_000);
+        RawPeer peer = new RawPeer(socket);
+        peer.ownPort = portKey.publicKey();
+        return peer;
     }
 
     /** Connects with any TLS client. */
@@ -85,30 +108,84 @@ final class RawPeer implements AutoCloseable {
         return new TrustManager[] {new TrustAll()};
     }
 
-    /** The greeting that a node of the test chain expects. */
-    static Wire.Hello.Builder hello(Hash chain) {
+    static Wire.Hello.Builder hello() {
         return Wire.Hello.newBuilder()
-                .setWireVersion(Handshake.WIRE_VERSION)
-                .setProtocolVersion(1)
-                .setChainId(ByteString.copyFrom(chain.toArray()))
-                .setInstance(42);
+                .setWireVersion(LinkManager.WIRE_VERSION)
+                .setNonce(ByteString.copyFrom(Hash.ZERO.toArray()));
     }
 
-    /** Greets, and waits until the connection is up, whoever has the say. */
-    RawPeer bringUp(Hash chain, boolean weDecide) throws IOException {
-        return bringUp(hello(chain).build(), weDecide);
+    /** The key that the other side has shown in TLS. */
+    PublicKey otherPort() throws IOException, CertificateException {
+        return SelfSignedCertificate.publicKeyOf(
+                (X509Certificate) socket.getSession().getPeerCertificates()[0]);
     }
 
-    /** The same with any greeting. */
-    RawPeer bringUp(Wire.Hello greeting, boolean weDecide) throws IOException {
-        send(FrameType.HELLO, greeting);
-        expect(FrameType.HELLO);
-        if (weDecide) {
+    /** Greets, and waits until the link is up, whichever side has the say. */
+    RawPeer link() throws Exception {
+        send(FrameType.HELLO, hello().build());
+        Wire.Hello theirs = Wire.Hello.parseFrom(expect(FrameType.HELLO).body());
+        Hash nonce = Hash.of(theirs.getNonce().toByteArray());
+        proofs = new LinkProofs(ownPort, Hash.ZERO, otherPort(), nonce);
+        otherSide = new LinkProofs(otherPort(), nonce, ownPort, Hash.ZERO);
+        if (ownPort.compareTo(otherPort()) < 0) {
             send(FrameType.READY, Wire.Ready.getDefaultInstance());
         } else {
             expect(FrameType.READY);
         }
         return this;
+    }
+
+    /** A true offer of a new channel, which the following frames use. */
+    Wire.Offer.Builder offerOf(Hash chain, PrivateKey nodeKey) throws Exception {
+        channel = numbers.nextNumber();
+        return Wire.Offer.newBuilder()
+                .setChannel(channel)
+                .setTag(ByteString.copyFrom(LinkProofs.tag(chain, otherPort()).toArray()))
+                .setProof(proofOf(chain, nodeKey))
+                .setProtocolVersion(1);
+    }
+
+    ByteString proofOf(Hash chain, PrivateKey nodeKey) {
+        return ByteString.copyFrom(proofs.prove(nodeKey, chain, channel).toArray());
+    }
+
+    /** Any bytes under the mask of the current channel. */
+    ByteString masked(Bytes proof, Hash chain) {
+        return ByteString.copyFrom(otherSide.unmask(proof, chain, channel).toArray());
+    }
+
+    RawPeer offer(Hash chain, PrivateKey nodeKey) throws Exception {
+        send(FrameType.OFFER, offerOf(chain, nodeKey).build());
+        return this;
+    }
+
+    /** Awaits the acceptance of the last offer, and confirms it. */
+    RawPeer confirm(Wire.Address listen) throws IOException {
+        expect(FrameType.ACCEPT);
+        send(
+                FrameType.CONFIRM,
+                Wire.Confirm.newBuilder().setChannel(channel).setListen(listen).build());
+        return this;
+    }
+
+    int channel() {
+        return channel;
+    }
+
+    /** The following frames use another channel. */
+    RawPeer use(int number) {
+        channel = number;
+        return this;
+    }
+
+    /** Returns when the other side has handled all that was sent, with the types of the frames that came meanwhile. */
+    List<FrameType> roundTrip() throws IOException {
+        send(FrameType.PING, Wire.Ping.getDefaultInstance());
+        List<FrameType> types = new ArrayList<>();
+        for (Frame frame = read(); frame.type() != FrameType.PONG; frame = read()) {
+            types.add(frame.type());
+        }
+        return types;
     }
 
     void send(FrameType type, MessageLite message) throws IOException {
@@ -120,6 +197,9 @@ final class RawPeer implements AutoCloseable {
         DataOutputStream data = new DataOutputStream(segment);
         data.writeInt(body.length);
         data.writeByte(typeByte);
+        if (typeByte >= FrameType.FIRST_OF_CHANNELS) {
+            data.writeInt(channel);
+        }
         data.write(body);
         sendBytes(segment.toByteArray());
     }
@@ -142,9 +222,10 @@ final class RawPeer implements AutoCloseable {
         try {
             int length = in.readInt();
             FrameType type = FrameType.ofCode(in.readUnsignedByte() & ~Segments.MORE);
+            int number = type.code() >= FrameType.FIRST_OF_CHANNELS ? in.readInt() : 0;
             byte[] body = new byte[length];
             in.readFully(body);
-            return new Frame(type, body);
+            return new Frame(type, number, body);
         } catch (EOFException e) {
             return null;
         }
@@ -154,8 +235,8 @@ final class RawPeer implements AutoCloseable {
     Frame expect(FrameType type) throws IOException {
         Frame frame = read();
         while (frame != null && frame.type() != type) {
-            if (frame.type() == FrameType.GOODBYE) {
-                throw new IOException("goodbye instead of " + type + ": " + frame.goodbye());
+            if (frame.code() != null) {
+                throw new IOException(frame.code() + " instead of " + type);
             }
             frame = read();
         }
@@ -177,11 +258,11 @@ final class RawPeer implements AutoCloseable {
         return frame;
     }
 
-    /** Reads until the goodbye, or the end; the code, or null. */
+    /** Reads until the link or a channel is ended; the code, or null. */
     DisconnectReason readGoodbye() throws IOException {
         try {
             for (Frame frame = read(); frame != null; frame = read()) {
-                if (frame.type() == FrameType.GOODBYE) {
+                if (frame.code() != null) {
                     return frame.code();
                 }
             }

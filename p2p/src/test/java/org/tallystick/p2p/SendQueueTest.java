@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.spi.transport.MessageKind;
 
 class SendQueueTest {
-    private final ByteBudget shared = new ByteBudget(1 << 20);
+    private final ByteBudget.Share shared = new ByteBudget(1 << 20).share();
     private final SendQueue outbox =
-            new SendQueue(TransportLimits.DEFAULT.withQueues(300_000, 10_000, 400_000), shared);
+            new SendQueue(7, TransportLimits.DEFAULT.withQueues(300_000, 10_000, 400_000), shared);
 
     private final ByteBuf taken = Unpooled.buffer();
 
@@ -29,7 +29,7 @@ class SendQueueTest {
             sizes.add(buffer.readableBytes());
             buffer.release();
         }
-        assertThat(sizes).hasSize(3).element(0).isEqualTo(10 * (Segments.HEADER + 2 + 100));
+        assertThat(sizes).hasSize(3).element(0).isEqualTo(10 * (Segments.CHANNEL_HEADER + 2 + 100));
     }
 
     @Test
@@ -66,7 +66,7 @@ class SendQueueTest {
         ByteBuf all = Unpooled.buffer();
         outbox.offer(frame);
         for (ByteBuf part = take(); part != null; part = take()) {
-            all.writeBytes(part.skipBytes(Segments.HEADER));
+            all.writeBytes(part.skipBytes(Segments.CHANNEL_HEADER));
         }
         assertThat(all.readableBytes()).isEqualTo(frame.size());
         all.skipBytes(frame.head().length);
@@ -112,6 +112,19 @@ class SendQueueTest {
         assertThat(outbox.next(UnpooledByteBufAllocator.DEFAULT)).isNull();
     }
 
+    @Test
+    void withoutCreditNothingIsWrittenAndTheLastOfItIsForUrgentFrames() {
+        while (!outbox.lacksCredit()) {
+            outbox.offer(frame(MessageKind.SYNC_RESPONSE, 60_000));
+            drain();
+        }
+        assertThat(outbox.bytesSent()).isBetween(ReceiveWindow.SIZE * 3L / 4, (long) ReceiveWindow.SIZE);
+        outbox.offer(frame(MessageKind.CONSENSUS, 5));
+        assertThat(drain()).containsExactly("CONSENSUS 5");
+        outbox.addCredit(ReceiveWindow.MIN_GRANT);
+        assertThat(drain()).containsExactly("SYNC_RESPONSE 60000");
+    }
+
     private static OutFrame frame(MessageKind kind, int payloadBytes) {
         return Frames.direct(kind, new byte[payloadBytes]);
     }
@@ -138,7 +151,7 @@ class SendQueueTest {
             taken.clear().writeBytes(buffer);
             buffer.release();
         }
-        return taken.readSlice(Segments.HEADER + taken.getInt(taken.readerIndex()));
+        return taken.readSlice(Segments.CHANNEL_HEADER + taken.getInt(taken.readerIndex()));
     }
 
     /** The type, the size of the payload or of the segment, and whether more follows. */
@@ -149,6 +162,7 @@ class SendQueueTest {
         }
         int length = segment.readInt();
         int code = segment.readUnsignedByte();
+        assertThat(segment.readInt()).isEqualTo(7);
         FrameType type = FrameType.ofCode(code & ~Segments.MORE);
         boolean more = (code & Segments.MORE) != 0;
         boolean whole = !more && segment.getByte(segment.readerIndex()) == 10;

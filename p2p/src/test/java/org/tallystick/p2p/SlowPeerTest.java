@@ -134,17 +134,28 @@ class SlowPeerTest extends TransportTestBase {
     }
 
     @Test
-    void aPeerThatSendsTooFastIsReadMoreSlowlyAndLosesNothing() throws Exception {
-        TestNode node = start(1, transport().limits(TransportLimits.DEFAULT.withInboundRates(1 << 20, 200)));
-        RawPeer peer = peerOf(node, 2);
+    void aPeerThatSendsTooFastWaitsForCreditAndLosesNothing() {
+        int perSecond = 2_000;
+        TestNode node = start(1, transport().limits(TransportLimits.DEFAULT.withInboundRates(1 << 20, perSecond)));
+        TestNode eager = start(2, transport(node));
+        awaitConnected(node, eager);
+        int count = ReceiveWindow.SIZE / ReceiveWindow.cost(0) + 2 * perSecond; // its credit, the reserve, and a second
         long start = node.context().runtime().nanoTime();
-        for (int i = 0; i < 500; i++) {
-            peer.send(Frames.direct(MessageKind.STATUS, new byte[] {1}));
+        for (int i = 0; i < count; i++) {
+            eager.network().send(node.id(), MessageKind.STATUS, new byte[] {1});
         }
-        await("these", () -> node.listener().messages().size() == 500);
-        peer.send(Frames.direct(MessageKind.STATUS, new byte[] {2}));
-        await("the last one", () -> node.listener().messages().size() == 501);
+        await("all", () -> node.listener().messages().size() == count);
         assertThat(node.context().runtime().nanoTime() - start).isGreaterThan(1_000_000_000L);
+    }
+
+    @Test
+    void aPeerThatReadsAndGivesNoCreditLosesItsChannel() throws Exception {
+        TestNode node = start(1, timed(t -> t.withWriteStall(Duration.ofSeconds(1))));
+        RawPeer peer = peerOf(node, 2);
+        node.network().send(idOf(2), MessageKind.SYNC_RESPONSE, new byte[ReceiveWindow.SIZE]);
+        peer.readGoodbye();
+        await("the end", () -> node.listener().disconnected().size() == 1);
+        assertThat(node.listener().disconnected().get(0).reason()).contains("TOO_SLOW");
     }
 
     private static long queued(TestNode node) {

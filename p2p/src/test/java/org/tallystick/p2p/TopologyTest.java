@@ -12,11 +12,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.testkit.net.RecordingListener;
@@ -88,35 +92,36 @@ class TopologyTest extends TransportTestBase {
     }
 
     @Test
-    void aSecondConnectionOfTheSameProcessIsADuplicate() throws Exception {
-        TestNode node = start(smallest(), transport());
-        RawPeer old = peerOf(node, largest());
-        RawPeer second = connect(node, largest());
-        second.send(FrameType.HELLO, RawPeer.hello(CHAIN).build());
+    void aSecondLinkOfTheSamePortIsADuplicate() throws Exception {
+        TestNode node = start(1, transport());
+        PrivateKey larger = portKey(node, 1);
+        RawPeer old = closing(RawPeer.connect(addressOf(node), larger)).link();
+        old.offer(CHAIN, key(2)).confirm(Wire.Address.getDefaultInstance());
+        RawPeer second = closing(RawPeer.connect(addressOf(node), larger));
+        second.send(FrameType.HELLO, RawPeer.hello().build());
         assertThat(second.readGoodbye()).isEqualTo(DisconnectReason.DUPLICATE);
         old.send(Frames.direct(MessageKind.STATUS, new byte[] {4}));
         await("the first still being heard", () -> node.numbers().equals(List.of(4)));
     }
 
     @Test
-    void aConnectionOfARestartedProcessReplacesTheOldOne() throws Exception {
-        TestNode node = start(smallest(), transport());
-        RawPeer old = peerOf(node, largest());
-        RawPeer second = connect(node, largest());
-        second.send(FrameType.HELLO, RawPeer.hello(CHAIN).setInstance(43).build());
-        second.expect(FrameType.READY);
+    void aChannelOfARestartedProcessReplacesTheOldOne() throws Exception {
+        TestNode node = start(1, transport());
+        RawPeer old = peerOf(node, 2);
+        peerOf(node, 2);
         assertThat(old.readGoodbye()).isEqualTo(DisconnectReason.REPLACED);
         await("both heard of", () -> node.listener().connected().size() == 2);
         assertThat(node.listener().disconnected()).hasSize(1);
     }
 
     @Test
-    void theNodeWithTheLargerIdFollowsTheDecisionOfTheOther() throws Exception {
-        TestNode node = start(largest(), transport());
-        RawPeer old = peerOf(node, smallest());
-        peerOf(node, smallest());
+    void thePortWithTheLargerKeyFollowsTheDecisionOfTheOther() throws Exception {
+        TestNode node = start(1, transport());
+        PrivateKey smaller = portKey(node, -1);
+        RawPeer old = closing(RawPeer.connect(addressOf(node), smaller)).link();
+        old.roundTrip();
+        closing(RawPeer.connect(addressOf(node), smaller)).link();
         assertThat(old.readGoodbye()).isEqualTo(DisconnectReason.REPLACED);
-        await("both heard of", () -> node.listener().connected().size() == 2);
     }
 
     @Test
@@ -235,13 +240,7 @@ class TopologyTest extends TransportTestBase {
     void aGivenAddressIsDialledEvenIfAnotherNodeClaimsToBeThere() throws Exception {
         InetSocketAddress given = freeAddress();
         TestNode node = start(1, patient().bootstrap(List.of(given)));
-        peerOf(
-                node,
-                2,
-                RawPeer.hello(CHAIN)
-                        .setListenHost("127.0.0.1")
-                        .setListenPort(given.getPort())
-                        .build());
+        peerOf(node, 2, given.getPort());
         TestNode honest = start(3, NettyTransport.listen(given).timings(NettyTransportTest.FAST));
         awaitConnected(node, honest);
     }
@@ -281,11 +280,12 @@ class TopologyTest extends TransportTestBase {
                 .build();
     }
 
-    private static int smallest() {
-        return idOf(1).compareTo(idOf(2)) < 0 ? 1 : 2;
-    }
-
-    private static int largest() {
-        return 3 - smallest();
+    /** A key above that of a node's port for the sign 1, and below it for -1. */
+    private PrivateKey portKey(TestNode node, int sign) throws Exception {
+        PublicKey port = connect(node).otherPort();
+        return Stream.generate(() -> PrivateKey.generate(JdkProvider.random()))
+                .filter(key -> Integer.signum(key.publicKey().compareTo(port)) == sign)
+                .findFirst()
+                .orElseThrow();
     }
 }

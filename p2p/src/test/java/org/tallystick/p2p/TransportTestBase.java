@@ -30,6 +30,7 @@ abstract class TransportTestBase {
     static final Hash CHAIN = Hash.fromHex("c4".repeat(32));
 
     private final List<AutoCloseable> toClose = new ArrayList<>();
+    private int lastPortKey = 256;
 
     static PrivateKey key(int number) {
         byte[] seed = new byte[PrivateKey.SEED_SIZE];
@@ -72,7 +73,7 @@ abstract class TransportTestBase {
                 runtime -> new NetworkContext(CHAIN, 1, key(number), id -> true, essential, id -> false, runtime));
     }
 
-    private TestNode startWith(int number, Transport transport, Function<NodeRuntime, NetworkContext> contextOn) {
+    TestNode startWith(int number, Transport transport, Function<NodeRuntime, NetworkContext> contextOn) {
         SystemRuntime runtime = new SystemRuntime("node" + number, (thread, e) -> {});
         NetworkContext context = contextOn.apply(runtime);
         RecordingListener listener = new RecordingListener();
@@ -86,22 +87,34 @@ abstract class TransportTestBase {
         }
     }
 
-    /** A raw peer whose connection is up. */
+    /** A raw peer whose channel is up. */
     RawPeer peerOf(TestNode node, int number) throws Exception {
-        return peerOf(node, number, RawPeer.hello(CHAIN).build());
+        return peerOf(node, number, Wire.Address.getDefaultInstance());
     }
 
-    /** The same with any greeting. */
-    RawPeer peerOf(TestNode node, int number, Wire.Hello greeting) throws Exception {
-        boolean weDecide = idOf(number).compareTo(node.id()) < 0;
-        RawPeer peer = connect(node, number).bringUp(greeting, weDecide);
+    /** The same that claims to listen on a port of this machine. */
+    RawPeer peerOf(TestNode node, int number, int claimedPort) throws Exception {
+        return peerOf(
+                node,
+                number,
+                Wire.Address.newBuilder()
+                        .setHost("127.0.0.1")
+                        .setPort(claimedPort)
+                        .build());
+    }
+
+    private RawPeer peerOf(TestNode node, int number, Wire.Address listen) throws Exception {
+        RawPeer peer = connect(node)
+                .link()
+                .offer(node.context().chainId(), key(number))
+                .confirm(listen);
         await("peer " + number + " is up", () -> node.listener().up().contains(idOf(number)));
         return peer;
     }
 
-    /** A raw peer that has proven its key. */
-    RawPeer connect(TestNode node, int number) throws Exception {
-        return closing(RawPeer.connect(addressOf(node), key(number)));
+    /** A raw peer that has proven the key of a new port. */
+    RawPeer connect(TestNode node) throws Exception {
+        return closing(RawPeer.connect(addressOf(node), key(--lastPortKey)));
     }
 
     <T extends AutoCloseable> T closing(T resource) {

@@ -15,35 +15,36 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
-import org.tallystick.spi.transport.MessageKind;
 
 /** A connection by itself, with a stand-in for TLS that can be as slow as real TLS on a busy machine. */
-class ConnectionTest {
+class PeerLinkTest {
     private final Events events = new Events();
     private final SlowTls tls = new SlowTls();
     private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final Connection connection = new Connection(
-            events, TransportLimits.DEFAULT, () -> 0, null, new ByteBudget(1 << 20), new ByteBudget(1 << 20));
+    private final PeerLink connection = new PeerLink(events, () -> 0, null);
 
-    ConnectionTest() {
+    PeerLinkTest() {
         connection.install(channel, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), () -> tls);
     }
 
     @Test
     void whatAPeerSendsWhileItsReadyWaitsForTlsIsNeitherReadWithoutBoundNorHeldAgainstIt() {
-        connection.greeted(Wire.Hello.getDefaultInstance());
+        PublicKey port = TransportTestBase.key(1).publicKey();
+        connection.greeted(new LinkProofs(port, Hash.ZERO, port, Hash.ZERO));
         channel.writeInbound(bytesOf(Frames.control(FrameType.READY, Wire.Ready.getDefaultInstance())));
         int sent = 0;
         while (channel.config().isAutoRead()) {
-            channel.writeInbound(bytesOf(Frames.direct(MessageKind.STATUS, new byte[900])));
+            channel.writeInbound(bytesOf(new OutFrame(FrameType.CLOSE, new byte[900], new byte[0])));
             sent++;
         }
         assertThat(sent).isBetween(64, 80);
         assertThat(connection.ended()).isFalse();
 
         tls.goOn();
-        assertThat(events.frames).hasSize(1 + sent).startsWith(FrameType.READY).endsWith(FrameType.STATUS);
+        assertThat(events.frames).hasSize(1 + sent).startsWith(FrameType.READY).endsWith(FrameType.CLOSE);
         assertThat(connection.isUp()).isTrue();
         assertThat(channel.config().isAutoRead()).isTrue();
     }
@@ -61,6 +62,20 @@ class ConnectionTest {
     }
 
     @Test
+    void aLinkWithoutAChannelIsReadSlowlyAfterAsManyFramesAsAPortHasOffers() {
+        channel.writeInbound(Unpooled.buffer().writeZero(1)); // lets TLS begin
+        tls.held.clear();
+        connection.up();
+        int sent = 0;
+        while (channel.config().isAutoRead()) {
+            channel.writeInbound(bytesOf(Frames.control(FrameType.PONG, Wire.Pong.getDefaultInstance())));
+            tls.goOn();
+            sent++;
+        }
+        assertThat(sent).isBetween(PeerPort.MAX_LEDGERS, 2 * PeerPort.MAX_LEDGERS);
+    }
+
+    @Test
     void aMissingClassIsReportedAndNotHeldAgainstThePeer() {
         NoClassDefFoundError missing = new NoClassDefFoundError("io/netty/Missing");
         channel.pipeline().fireExceptionCaught(new DecoderException(missing));
@@ -69,7 +84,7 @@ class ConnectionTest {
     }
 
     private static ByteBuf bytesOf(OutFrame frame) {
-        return Segments.write(Unpooled.buffer().alloc(), frame, 0);
+        return Segments.ofLink(Unpooled.buffer().alloc(), frame);
     }
 
     /** Holds what comes until it is told to go on. */
@@ -99,18 +114,18 @@ class ConnectionTest {
         }
     }
 
-    private static final class Events implements ConnectionEvents {
+    private static final class Events implements LinkEvents {
         final List<FrameType> frames = new ArrayList<>();
         Ending ending;
         LinkageError linkageError;
 
         @Override
-        public void onSecured(Connection connection) {
+        public void onSecured(PeerLink connection) {
             throw new AssertionError("there is no TLS here");
         }
 
         @Override
-        public void onFrame(Connection connection, FrameType type, ByteBuf body) {
+        public void onFrame(PeerLink connection, FrameType type, ByteBuf body) {
             frames.add(type);
             if (type == FrameType.READY) {
                 connection.up();
@@ -118,12 +133,12 @@ class ConnectionTest {
         }
 
         @Override
-        public void onViolation(Connection connection, String text) {
-            throw new AssertionError(text);
+        public void onUsed(PeerLink connection) {
+            throw new AssertionError("there is no ledger here");
         }
 
         @Override
-        public void onEnded(Connection connection, Connection.Stage reached, Ending how) {
+        public void onEnded(PeerLink connection, PeerLink.Stage reached, Ending how) {
             ending = how;
         }
 
@@ -133,13 +148,8 @@ class ConnectionTest {
         }
 
         @Override
-        public void onQueuesOverflow() {
-            throw new AssertionError();
-        }
-
-        @Override
-        public void onUnfinishedOverflow() {
-            throw new AssertionError();
+        public void onUnused(PeerLink connection) {
+            throw new AssertionError("there is no ledger here");
         }
     }
 }

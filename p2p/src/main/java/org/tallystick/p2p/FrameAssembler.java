@@ -1,0 +1,98 @@
+package org.tallystick.p2p;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Puts the segments of one channel together. It never reserves room for bytes that have not come: what a peer can make this
+ * node hold is what it has sent. Each lane may have one unfinished frame. I/O thread only.
+ */
+final class FrameAssembler {
+    /** The receiver of frames. */
+    interface Sink {
+        /** A whole frame; the body is valid during the call only. */
+        void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation;
+
+        /** The size of the unfinished frames has changed; may end the channel. */
+        void onUnfinished(int change);
+    }
+
+    private final Sink sink;
+    private final Map<SendPriority, Unfinished> unfinished = new EnumMap<>(SendPriority.class);
+
+    FrameAssembler(Sink sink) {
+        this.sink = sink;
+    }
+
+    void add(int typeByte, ByteBuf body) throws ProtocolViolation {
+        boolean more = (typeByte & Segments.MORE) != 0;
+        FrameType type = check(body.readableBytes(), typeByte & ~Segments.MORE, more);
+        if (more) {
+            int change = unfinished
+                    .computeIfAbsent(type.lane(), lane -> new Unfinished(type))
+                    .add(body);
+            sink.onUnfinished(change);
+            return;
+        }
+        Unfinished begun = unfinished.remove(type.lane());
+        if (begun == null) {
+            sink.onFrame(type, body);
+        } else {
+            sink.onUnfinished(-begun.bytes);
+            sink.onFrame(type, begun.completeWith(body));
+        }
+    }
+
+    /** Drops unfinished frames; for when the channel has ended. */
+    void drop() {
+        unfinished.values().forEach(frame -> sink.onUnfinished(-frame.bytes));
+        unfinished.clear();
+    }
+
+    private FrameType check(int length, int code, boolean more) throws ProtocolViolation {
+        FrameType type = code < FrameType.FIRST_OF_CHANNELS ? null : FrameType.ofCode(code);
+        if (type == null) {
+            throw new ProtocolViolation("a frame of unknown type " + code);
+        }
+        if (more && length != Segments.MAX_BODY) {
+            throw new ProtocolViolation("a segment of " + length + " bytes in a frame of type " + type);
+        }
+        Unfinished begun = unfinished.get(type.lane());
+        if (begun != null && begun.type != type) {
+            throw new ProtocolViolation("a frame of type " + type + " inside one of type " + begun.type);
+        }
+        if (begun != null && length == 0) {
+            throw new ProtocolViolation("an empty segment at the end of a frame of type " + type);
+        }
+        type.requireFits(length + (begun == null ? 0 : begun.bytes));
+        return type;
+    }
+
+    private static final class Unfinished {
+        final FrameType type;
+        final List<byte[]> parts = new ArrayList<>();
+        int bytes;
+
+        Unfinished(FrameType type) {
+            this.type = type;
+        }
+
+        /** Copies a segment; returns its size. */
+        int add(ByteBuf body) {
+            byte[] part = ByteBufUtil.getBytes(body);
+            parts.add(part);
+            bytes += part.length;
+            return part.length;
+        }
+
+        ByteBuf completeWith(ByteBuf last) {
+            add(last);
+            return Unpooled.wrappedBuffer(parts.size(), parts.toArray(byte[][]::new)); // on the heap, needs no release
+        }
+    }
+}

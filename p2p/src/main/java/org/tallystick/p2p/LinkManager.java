@@ -1,0 +1,171 @@
+package org.tallystick.p2p;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.util.concurrent.Future;
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.p2p.wire.Wire;
+
+/**
+ * Decides which links may come up and stay: one for each pair of ports, and only for a short time without a channel. After TLS
+ * both sides greet; then the side with the smaller port key has the say on whether this link counts, so that two that were
+ * dialled at once from both ends never cancel each other. I/O thread only.
+ */
+final class LinkManager implements LinkEvents {
+    /** The version of the frames. */
+    static final int WIRE_VERSION = 2;
+
+    private final PortParts parts;
+    private final IoThread io;
+    private final TransportTimings timings;
+    private final PublicKey self;
+    private final Map<PublicKey, PeerLink> links;
+    private final RecentRejections rejections;
+    private final KeepAliveMonitor monitor;
+    private final Map<PeerLink, Hash> nonces = new HashMap<>();
+    private final Map<PeerLink, Future<?>> deadlines = new HashMap<>();
+    private final PendingConnections fromMembers;
+    private final PendingConnections fromStrangers;
+
+    /** {@code links} is for those that are up, by the key of the peer's port. */
+    LinkManager(PortParts parts, PublicKey self, Map<PublicKey, PeerLink> links, RecentRejections rejections) {
+        this.parts = parts;
+        this.io = parts.io();
+        this.timings = parts.timings();
+        this.self = self;
+        this.links = links;
+        this.rejections = rejections;
+        this.monitor = new KeepAliveMonitor(io, timings, links.values(), parts.handshake());
+        this.fromMembers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
+        this.fromStrangers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
+    }
+
+    /** The clock starts: a channel has to be up on the link in time. */
+    @Override
+    public void onUnused(PeerLink link) {
+        deadlines.put(link, io.schedule(timings.handshake(), () -> {
+            String time = timings.handshake().toMillis() + " ms";
+            if (link.isUp()) {
+                link.end(DisconnectReason.UNUSED, "no ledger has used the connection for " + time);
+            } else {
+                link.end(DisconnectReason.HANDSHAKE_FAILED, "the handshake took longer than " + time);
+            }
+        }));
+        if (link.isInbound()) {
+            (parts.knownHosts().contains(link.remote().getAddress()) ? fromMembers : fromStrangers).add(link);
+        }
+    }
+
+    @Override
+    public void onUsed(PeerLink link) {
+        stopClock(link);
+    }
+
+    private void stopClock(PeerLink link) {
+        Future<?> deadline = deadlines.remove(link);
+        if (deadline != null) {
+            deadline.cancel(false);
+            fromMembers.remove(link);
+            fromStrangers.remove(link);
+        }
+    }
+
+    @Override
+    public void onSecured(PeerLink link) {
+        parts.dialer().onSecured(link);
+        if (link.port().equals(self)) {
+            link.end(DisconnectReason.SELF, "a node does not connect with itself");
+        } else if (!link.isInbound() && isDuplicate(link)) {
+            link.end(DisconnectReason.DUPLICATE, "connected already");
+        } else {
+            Hash nonce = Hash.ofWords(io.chance(), io.chance(), io.chance(), io.chance()); // unique, not secret
+            nonces.put(link, nonce);
+            link.send(Frames.control(
+                    FrameType.HELLO,
+                    Wire.Hello.newBuilder()
+                            .setWireVersion(WIRE_VERSION)
+                            .setNonce(ByteString.copyFrom(nonce.toArray()))
+                            .build()));
+        }
+    }
+
+    @Override
+    public void onFrame(PeerLink link, FrameType type, ByteBuf body) throws ProtocolViolation {
+        switch (type) {
+            case HELLO -> onHello(link, Frames.read(Wire.Hello.parser(), body));
+            case READY -> {
+                Frames.read(Wire.Ready.parser(), body);
+                establish(link);
+            }
+            case OFFER -> parts.handshake().onOffer(link, Frames.read(Wire.Offer.parser(), body));
+            case ACCEPT -> parts.handshake().onAccept(link, Frames.read(Wire.Accept.parser(), body));
+            case CONFIRM -> parts.handshake().onConfirm(link, Frames.read(Wire.Confirm.parser(), body));
+            case CLOSE -> parts.handshake().onClose(link, Frames.read(Wire.Close.parser(), body));
+            default -> throw new IllegalArgumentException("the link takes care of frames of type " + type);
+        }
+    }
+
+    private void onHello(PeerLink link, Wire.Hello theirs) throws ProtocolViolation {
+        if (theirs.getWireVersion() != WIRE_VERSION) {
+            link.end(
+                    DisconnectReason.WRONG_VERSION,
+                    "here frames have version " + WIRE_VERSION + ", there "
+                            + Integer.toUnsignedString(theirs.getWireVersion()));
+            return;
+        }
+        Hash nonce =
+                Hash.of(Frames.readFixed(theirs.getNonce(), Hash.SIZE, "nonce").toArray());
+        link.greeted(new LinkProofs(self, nonces.remove(link), link.port(), nonce));
+        if (self.compareTo(link.port()) > 0) {
+            return;
+        }
+        if (isDuplicate(link)) {
+            link.end(DisconnectReason.DUPLICATE, "connected already");
+        } else {
+            link.send(Frames.control(FrameType.READY, Wire.Ready.getDefaultInstance()));
+            establish(link);
+        }
+    }
+
+    /** Whether another link to the same port has received data as recently as a live one must have. */
+    private boolean isDuplicate(PeerLink link) {
+        PeerLink other = links.get(link.port());
+        return other != null
+                && io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 3 / 2;
+    }
+
+    /** The two sides agree that this link counts; it takes the place of another between them. */
+    private void establish(PeerLink link) {
+        PeerLink old = links.get(link.port());
+        if (old != null) {
+            old.end(DisconnectReason.REPLACED, "replaced by a newer connection");
+        }
+        link.up();
+        links.put(link.port(), link);
+        monitor.begin();
+        parts.dialer().onUp(link);
+    }
+
+    @Override
+    public void onEnded(PeerLink link, PeerLink.Stage reached, Ending ending) {
+        boolean wasUp = reached == PeerLink.Stage.UP;
+        if (wasUp) {
+            links.remove(link.port());
+            parts.handshake().reportRefusals(link);
+        }
+        nonces.remove(link);
+        stopClock(link);
+        if (ending.isRejection()) {
+            rejections.note(link, null, ending);
+        }
+        parts.dialer().onEnded(link, wasUp, ending);
+    }
+
+    @Override
+    public void onLinkageError(LinkageError error) {
+        io.report(error);
+    }
+}

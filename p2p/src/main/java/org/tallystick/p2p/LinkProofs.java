@@ -1,0 +1,138 @@
+package org.tallystick.p2p;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.crypto.SigningDomain;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
+
+/**
+ * The proofs of node keys on one link. A proof is a node's key and its signature over the link's binding: the port keys that
+ * TLS has proven, and a nonce of each side, the signer's first. So it is worthless on another link and in the other direction.
+ * It names no ledger, so one signature serves all ledgers with that key. It travels under a mask that follows from the chain
+ * id, which both hides it and shows that the sender knows the chain id.
+ *
+ * <p>I/O thread only, except for {@link #verifies}.
+ */
+final class LinkProofs {
+    /** The bytes of a proof: a key and a signature of Ed25519. */
+    static final int SIZE = 96;
+
+    private static final int KEY_SIZE = SignatureScheme.ED25519.keySize();
+
+    private final Hash outgoing;
+    private final Hash incoming;
+    private final Map<PublicKey, Bytes> own = new HashMap<>();
+    private final Set<NodeId> proven = new HashSet<>();
+    private final Set<Bytes> beingChecked = new HashSet<>();
+    private final Set<Hash> barredTags = new HashSet<>();
+
+    LinkProofs(PublicKey ownPort, Hash ownNonce, PublicKey otherPort, Hash otherNonce) {
+        outgoing = hash(
+                "tallystick/binds", ownPort.encoded(), ownNonce.toBytes(), otherPort.encoded(), otherNonce.toBytes());
+        incoming = hash(
+                "tallystick/binds", otherPort.encoded(), otherNonce.toBytes(), ownPort.encoded(), ownNonce.toBytes());
+    }
+
+    /** The name of a ledger in offers to a port. It tells nothing without the chain id. */
+    static Hash tag(Hash chainId, PublicKey receivingPort) {
+        return hash("tallystick/offer", chainId.toBytes(), receivingPort.encoded());
+    }
+
+    /** The node that a proof claims to be of. */
+    static NodeId nodeOf(Bytes proof) {
+        return new NodeId(new PublicKey(SignatureScheme.ED25519, proof.slice(0, KEY_SIZE)));
+    }
+
+    /** This side's proof for a channel, masked. */
+    Bytes prove(PrivateKey nodeKey, Hash chainId, int channel) {
+        if (own.size() > PeerPort.MAX_LEDGERS) {
+            own.clear();
+        }
+        Bytes proof = own.computeIfAbsent(
+                nodeKey.publicKey(),
+                key -> Bytes.wrap(ByteBuffer.allocate(SIZE)
+                        .put(key.encoded().toBuffer())
+                        .put(nodeKey.sign(statement(outgoing)).toBuffer())
+                        .array()));
+        return mask(proof, outgoing, chainId, channel);
+    }
+
+    /** The peer's proof for a channel; noise if the peer has masked it with another chain id. */
+    Bytes unmask(Bytes masked, Hash chainId, int channel) {
+        return mask(masked, incoming, chainId, channel);
+    }
+
+    /** Whether a proof of the peer is true. For any thread. */
+    boolean verifies(Bytes proof, SignatureVerifier verifier) {
+        return verifier.verify(nodeOf(proof).key(), statement(incoming), proof.slice(KEY_SIZE, SIZE - KEY_SIZE));
+    }
+
+    boolean isProven(NodeId node) {
+        return proven.contains(node);
+    }
+
+    void noteProven(NodeId node) {
+        if (proven.size() > PeerPort.MAX_LEDGERS) {
+            proven.clear();
+        }
+        proven.add(node);
+    }
+
+    /**
+     * Whether the proof in an offer is to be checked now. A ledger has one check at a time on a link, and none after a false
+     * proof: a stranger could otherwise add up the time of many checks, and learn from it that the ledger is here.
+     */
+    boolean beginCheck(Hash tag, Bytes proof) {
+        return !beingChecked.contains(proof) && barredTags.add(tag) && beingChecked.add(proof);
+    }
+
+    void endCheck(Hash tag, Bytes proof, boolean isTrue) {
+        beingChecked.remove(proof);
+        if (isTrue) {
+            barredTags.remove(tag);
+            noteProven(nodeOf(proof));
+        }
+    }
+
+    private static byte[] statement(Hash binding) {
+        return SigningDomain.LINK.message(binding, new byte[0]);
+    }
+
+    /** No mask is used twice, as no number of a channel is. TLS protects the result against changes. */
+    private static Bytes mask(Bytes proof, Hash binding, Hash chainId, int channel) {
+        byte[] result = proof.toArray();
+        for (int block = 0; block < SIZE / Hash.SIZE; block++) {
+            Bytes position = Bytes.wrap(ByteBuffer.allocate(2 * Integer.BYTES)
+                    .putInt(channel)
+                    .putInt(block)
+                    .array());
+            byte[] mask = hash("tallystick/masks", chainId.toBytes(), binding.toBytes(), position)
+                    .toArray();
+            for (int i = 0; i < Hash.SIZE; i++) {
+                result[block * Hash.SIZE + i] ^= mask[i];
+            }
+        }
+        return Bytes.wrap(result);
+    }
+
+    private static Hash hash(String purpose, Bytes... parts) {
+        MessageDigest digest = Sha256.digest();
+        digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
+        for (Bytes part : parts) {
+            part.updateDigest(digest);
+        }
+        return Hash.of(digest.digest());
+    }
+}

@@ -1,0 +1,256 @@
+package org.tallystick.p2p;
+
+import io.netty.buffer.ByteBuf;
+import java.util.concurrent.atomic.AtomicLong;
+import org.tallystick.model.NodeId;
+import org.tallystick.p2p.wire.Wire;
+import org.tallystick.spi.transport.PeerInfo;
+
+/**
+ * The connection of one ledger with one peer, inside a {@link PeerLink}. It has its own queues and its own credit, and what
+ * goes wrong in it ends only this channel. I/O thread only, except for {@link #offer} and {@link #info}.
+ */
+final class PeerChannel implements FrameAssembler.Sink {
+    /** The phase of the channel. */
+    enum Stage {
+        /** This side has offered it, and has no answer. */
+        OFFERED,
+        /** This side has accepted it, and awaits the confirmation. */
+        ACCEPTED,
+        /** It carries messages. */
+        UP,
+        /** It is over. */
+        ENDED
+    }
+
+    private final PeerLink link;
+    private final LedgerPeers ledger;
+    private final int number;
+    private final boolean inbound;
+    private final SendQueue outbox;
+    private final ReceiveWindow window;
+    private final FrameAssembler assembler = new FrameAssembler(this);
+    private final AtomicLong bytesReceived = new AtomicLong();
+
+    private Stage stage;
+    private NodeId peer;
+    private Wire.Address listenAddress;
+    private long upSince;
+    private int creditHeldBack;
+    private boolean starved;
+    private long starvedSince;
+    private int unfinishedBytes;
+    private int slot = -1;
+
+    /** Adds a channel to its link and its ledger; {@code offeredBy} is null if this side offers it. */
+    static PeerChannel open(PeerLink link, LedgerPeers ledger, int number, NodeId offeredBy) {
+        PeerChannel channel = new PeerChannel(link, ledger, number, offeredBy);
+        link.channels().add(channel);
+        ledger.onOpened(channel);
+        return channel;
+    }
+
+    private PeerChannel(PeerLink link, LedgerPeers ledger, int number, NodeId offeredBy) {
+        this.link = link;
+        this.ledger = ledger;
+        this.number = number;
+        this.peer = offeredBy;
+        this.inbound = offeredBy != null;
+        this.stage = inbound ? Stage.ACCEPTED : Stage.OFFERED;
+        this.outbox = new SendQueue(number, ledger.limits(), ledger.queueShare());
+        this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
+    }
+
+    // --- what others ask ---
+
+    PeerLink link() {
+        return link;
+    }
+
+    LedgerPeers ledger() {
+        return ledger;
+    }
+
+    int number() {
+        return number;
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    boolean isUp() {
+        return stage == Stage.UP;
+    }
+
+    /** Whether the peer has offered it. */
+    boolean isInbound() {
+        return inbound;
+    }
+
+    /** The node that has proven its key; null while this side's offer has no answer. */
+    NodeId peer() {
+        return peer;
+    }
+
+    /** Where the peer says that it can be dialled; without a host, at the address of its link. */
+    Wire.Address listenAddress() {
+        return listenAddress;
+    }
+
+    long upSince() {
+        return upSince;
+    }
+
+    int unfinishedBytes() {
+        return unfinishedBytes;
+    }
+
+    long queuedBytes() {
+        return outbox.bytes();
+    }
+
+    /** The number given to it by the table of peers while it is up. */
+    int slot() {
+        return slot;
+    }
+
+    void setSlot(int given) {
+        slot = given;
+    }
+
+    PeerInfo info() {
+        return new PeerInfo(peer, link.address(), inbound, outbox.bytesSent(), bytesReceived.get(), outbox.bytes());
+    }
+
+    // --- the stages ---
+
+    void acceptedBy(NodeId node) {
+        peer = node;
+    }
+
+    void up(Wire.Address peersAddress) {
+        listenAddress = peersAddress;
+        stage = Stage.UP;
+        upSince = ledger.io().now();
+        link.onChannelUp();
+    }
+
+    // --- reading ---
+
+    void onSegment(int typeByte, ByteBuf body) {
+        bytesReceived.lazySet(bytesReceived.get() + Segments.CHANNEL_HEADER + body.readableBytes());
+        try {
+            window.receive(body.readableBytes());
+            assembler.add(typeByte, body);
+        } catch (ProtocolViolation e) {
+            onViolation(e.getMessage());
+        }
+        if (isUp() && window.ungranted() >= ReceiveWindow.MIN_GRANT) {
+            ReceiveWindow.Grant grant = window.grant(link.lastHeard());
+            ledger.pace().after(grant.units(), grant.waitNanos(), () -> giveCredit(grant.units()));
+        }
+    }
+
+    private void giveCredit(int units) {
+        if (isUp()) {
+            window.onGranted(units);
+            link.send(Frames.credit(number, units));
+        }
+    }
+
+    @Override
+    public void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation {
+        ledger.onFrame(this, type, body);
+    }
+
+    @Override
+    public void onUnfinished(int change) {
+        unfinishedBytes += change;
+        ledger.onUnfinished(change);
+    }
+
+    private void onViolation(String text) {
+        ledger.penalize(peer, PeerReputation.VIOLATION, text);
+        end(DisconnectReason.VIOLATION, text);
+    }
+
+    // --- writing ---
+
+    /** Queues a frame; false if it was dropped. For any thread. */
+    boolean offer(OutFrame frame) {
+        SendQueue.Offer offer = outbox.offer(frame);
+        if (offer == SendQueue.Offer.OVERFLOW) {
+            ledger.io()
+                    .execute(() ->
+                            end(DisconnectReason.TOO_SLOW, "it does not read its consensus messages fast enough"));
+        } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
+            ledger.io().execute(() -> ledger.makeRoomFor(frame));
+        } else if (offer == SendQueue.Offer.QUEUED) {
+            link.writer().wake(outbox);
+        }
+        return offer == SendQueue.Offer.QUEUED;
+    }
+
+    /** Writing takes the I/O thread's time as well, so credit is used only when the ledger's pace allows it. */
+    void onCredit(int units) {
+        if (units < ReceiveWindow.MIN_GRANT || units > ReceiveWindow.SIZE - outbox.credit() - creditHeldBack) {
+            onViolation("credit of " + Integer.toUnsignedString(units) + " units, which were not sent or are too few");
+            return;
+        }
+        startClock();
+        creditHeldBack += units;
+        ledger.pace().after(units, 0, () -> {
+            creditHeldBack -= units;
+            outbox.addCredit(units);
+            link.writer().wake(outbox);
+        });
+    }
+
+    /** How long frames have been seen to wait for the peer's credit, in nanoseconds. */
+    long starvedFor(long now) {
+        boolean before = starved;
+        starved = creditHeldBack == 0 && outbox.lacksCredit();
+        if (!before) {
+            starvedSince = now;
+        }
+        return starved ? now - starvedSince : 0;
+    }
+
+    /** Counts a lack of credit from now on. */
+    void startClock() {
+        starved = false;
+    }
+
+    // --- ending ---
+
+    /** Ends the channel after telling the peer why. Idempotent. */
+    void end(DisconnectReason code, String text) {
+        if (stage != Stage.ENDED) {
+            link.send(Frames.close(number, code, text));
+            finish(new Ending(true, code, text));
+        }
+    }
+
+    /** Ends the channel without a word, as the peer knows. Idempotent. */
+    void finish(Ending ending) {
+        if (stage == Stage.ENDED) {
+            return;
+        }
+        boolean wasUp = isUp();
+        link.channels().remove(this, stage == Stage.OFFERED ? 0 : window.left());
+        stage = Stage.ENDED;
+        assembler.drop();
+        outbox.close();
+        ledger.pace().charge(window.ungranted());
+        ledger.onEnded(this, wasUp, ending);
+        if (wasUp) {
+            link.onChannelDown();
+        }
+    }
+
+    /** Whether the peer has used half of its credit or more, and is waiting to get it back. */
+    boolean isHeldBack() {
+        return window.left() <= ReceiveWindow.SIZE / 2;
+    }
+}

@@ -1,0 +1,427 @@
+package org.tallystick.p2p;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SafeText;
+import org.tallystick.p2p.wire.Wire;
+
+/**
+ * One TCP connection with TLS on it between two ports, from the socket to its end. It carries a {@link PeerChannel} for each
+ * ledger that both hold. {@link LinkManager} decides which links may stay. I/O thread only.
+ */
+final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecoder.Sink {
+    /** The phase of the link. */
+    enum Stage {
+        /** TCP is there, TLS is not. */
+        SECURING,
+        /** The peer's hello is awaited. */
+        GREETING,
+        /** The peer's hello is fine; it decides, and its ready is awaited. */
+        WAITING,
+        /** It may carry channels. */
+        UP,
+        /** It is over; what still comes is dropped. */
+        ENDED
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+    private static final long GOODBYE_MILLIS = 500;
+    private static final int MAX_CAUSES = 16;
+
+    /** The burst of the link's own frames lets all ledgers of a port close and open again. */
+    private static final int FRAME_BURST = 4 * PeerPort.MAX_LEDGERS;
+
+    private static final int FRAMES_PER_SECOND = 1_000;
+
+    /** While no channel is up, a frame counts this many times. */
+    private static final int STRANGERS_WEIGHT = 3;
+
+    private final LinkEvents events;
+    private final LongSupplier clock;
+    private final DialTarget dialled;
+    private final RawMeter meter = new RawMeter(this);
+    private final LinkChannels channels;
+    private final TokenBucket frameRate;
+
+    private Channel socket;
+    private LinkWriter writer;
+    private Supplier<ChannelHandler> tls;
+    private Consumer<PeerLink> turns = PeerLink::secure;
+    private String address = "";
+    private InetSocketAddress remote;
+    private Stage stage = Stage.SECURING;
+    private PublicKey port;
+    private LinkProofs proofs;
+    private long bytesReceived;
+    private long lastHeard;
+    private long lastAsked;
+    private long unusedSince;
+    private int channelsUp;
+    private boolean wasUsed;
+    private boolean paused;
+
+    /** A link that has not begun; {@code dialled} is null for an inbound one. */
+    PeerLink(LinkEvents events, LongSupplier clock, DialTarget dialled) {
+        this.events = events;
+        this.clock = clock;
+        this.dialled = dialled;
+        this.channels = new LinkChannels(dialled == null);
+        long now = clock.getAsLong();
+        this.lastHeard = now;
+        this.lastAsked = now;
+        this.frameRate = new TokenBucket(FRAMES_PER_SECOND, FRAME_BURST, now);
+    }
+
+    /** Puts itself on a new socket. An inbound link begins with TLS when the peer does, or after its turn. */
+    void install(Channel newSocket, InetSocketAddress newRemote, Supplier<ChannelHandler> newTls) {
+        socket = newSocket;
+        writer = new LinkWriter(newSocket, clock);
+        tls = newTls;
+        remote = newRemote;
+        address = newRemote.getAddress().getHostAddress() + ":" + newRemote.getPort();
+        newSocket.pipeline().addLast(meter, new FrameDecoder(this), this);
+        if (!isInbound()) {
+            secure();
+        }
+    }
+
+    /** Begins with TLS. */
+    void secure() {
+        meter.secure(tls.get());
+    }
+
+    /** Sets the receiver of the peer's first bytes, which calls {@link #secure} when TLS may begin. */
+    void awaitTurn(Consumer<PeerLink> newTurns) {
+        turns = newTurns;
+    }
+
+    void onFirstBytes() {
+        turns.accept(this);
+    }
+
+    // --- what others ask ---
+
+    /** The key of the peer's port; null before TLS is done. */
+    PublicKey port() {
+        return port;
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    @Override
+    public boolean isUp() {
+        return stage == Stage.UP;
+    }
+
+    @Override
+    public boolean ended() {
+        return stage == Stage.ENDED;
+    }
+
+    boolean isInbound() {
+        return dialled == null;
+    }
+
+    /** The address that was dialled; null for an inbound link. */
+    DialTarget dialled() {
+        return dialled;
+    }
+
+    String address() {
+        return address;
+    }
+
+    InetSocketAddress remote() {
+        return remote;
+    }
+
+    LinkChannels channels() {
+        return channels;
+    }
+
+    /** Null before the peer's hello. */
+    LinkProofs proofs() {
+        return proofs;
+    }
+
+    LinkWriter writer() {
+        return writer;
+    }
+
+    long lastHeard() {
+        return lastHeard;
+    }
+
+    long bytesReceived() {
+        return bytesReceived;
+    }
+
+    /** Whether a channel has been up on it. */
+    boolean wasUsed() {
+        return wasUsed;
+    }
+
+    /** How long it has been up without a channel, in nanoseconds. */
+    long unusedFor(long now) {
+        return isUp() && channelsUp == 0 ? now - unusedSince : 0;
+    }
+
+    /** Counts silence and standstill from now on. */
+    void startClocks(long now) {
+        lastHeard = now;
+        writer.startClock(now);
+        channels.all().forEach(PeerChannel::startClock);
+    }
+
+    /** Whether it is time to ask the peer for a sign of life: not more than once in an interval. */
+    boolean askForLife(long now, Duration interval) {
+        if (now - lastAsked < interval.toNanos()) {
+            return false;
+        }
+        lastAsked = now;
+        return true;
+    }
+
+    // --- the stages ---
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+        if (event instanceof SslHandshakeCompletionEvent done && stage == Stage.SECURING) {
+            if (done.isSuccess()) {
+                port = ctx.pipeline().get(NodeTls.Handler.class).peer();
+                stage = Stage.GREETING;
+                events.onSecured(this);
+            } else if (done.cause() instanceof ClosedChannelException) {
+                finish(new Ending(false, null, "the connection broke during the TLS handshake"));
+            } else if (reportsLinkageError(done.cause())) {
+                finish(new Ending(false, null, "this node cannot do TLS: " + done.cause()));
+                meter.closeAbruptly();
+            } else {
+                cut(
+                        DisconnectReason.HANDSHAKE_FAILED,
+                        "TLS failed: " + done.cause().getMessage());
+            }
+        }
+        super.userEventTriggered(ctx, event);
+    }
+
+    void greeted(LinkProofs newProofs) {
+        proofs = newProofs;
+        stage = Stage.WAITING;
+    }
+
+    void up() {
+        stage = Stage.UP;
+        unusedSince = clock.getAsLong();
+        meter.release();
+    }
+
+    void onChannelUp() {
+        wasUsed = true;
+        if (channelsUp++ == 0) {
+            events.onUsed(this);
+        }
+    }
+
+    void onChannelDown() {
+        if (--channelsUp == 0 && isUp()) {
+            unusedSince = clock.getAsLong();
+            events.onUnused(this);
+        }
+    }
+
+    // --- reading ---
+
+    /** Counts bytes from the socket; returns the sum. */
+    long received(int bytes) {
+        lastHeard = clock.getAsLong();
+        bytesReceived += bytes;
+        return bytesReceived;
+    }
+
+    @Override
+    public boolean accepts(FrameType type) {
+        return switch (stage) {
+            case GREETING -> type == FrameType.HELLO || type == FrameType.GOODBYE;
+            case WAITING -> type == FrameType.READY || type == FrameType.GOODBYE;
+            case UP -> type != FrameType.HELLO && type != FrameType.READY;
+            case SECURING, ENDED -> false;
+        };
+    }
+
+    @Override
+    public void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation {
+        if (type == FrameType.CREDIT && takeCredit(Frames.read(Wire.Credit.parser(), body))) {
+            return; // what this side has sent bounds their number
+        }
+        pauseFor(frameRate.take(channelsUp > 0 ? 1 : STRANGERS_WEIGHT, lastHeard));
+        switch (type) {
+            case GOODBYE -> {
+                Wire.Goodbye goodbye = Frames.read(Wire.Goodbye.parser(), body);
+                finish(Ending.byPeer(goodbye.getCode(), goodbye.getText()));
+                socket.close();
+            }
+            case PING -> {
+                long nonce = Frames.read(Wire.Ping.parser(), body).getNonce();
+                send(Frames.control(
+                        FrameType.PONG, Wire.Pong.newBuilder().setNonce(nonce).build()));
+            }
+            case PONG -> Frames.read(Wire.Pong.parser(), body); // having been heard is all that counts
+            case CREDIT -> LOG.trace("credit for a channel that has ended");
+            default -> events.onFrame(this, type, body);
+        }
+    }
+
+    private boolean takeCredit(Wire.Credit credit) {
+        PeerChannel channel = channels.get(credit.getChannel());
+        if (channel == null || !channel.isUp()) {
+            return false;
+        }
+        channel.onCredit(credit.getUnits());
+        return true;
+    }
+
+    @Override
+    public void onSegment(int number, int typeByte, ByteBuf body) throws ProtocolViolation {
+        PeerChannel channel = channels.get(number);
+        if (channel != null && channel.isUp()) {
+            channel.onSegment(typeByte, body);
+        } else {
+            channels.dropStray(number, body.readableBytes());
+        }
+    }
+
+    /** It is the peer's process that is at fault, so this counts against its node in each ledger. */
+    @Override
+    public void onViolation(String text) {
+        channels.all().stream()
+                .filter(PeerChannel::isUp)
+                .forEach(channel -> channel.ledger().penalize(channel.peer(), PeerReputation.VIOLATION, text));
+        end(DisconnectReason.VIOLATION, text);
+    }
+
+    /** Stops reading until a debt of the rate limit is paid; then TCP holds the peer back. */
+    private void pauseFor(long nanos) {
+        if (nanos <= 0 || paused) {
+            return;
+        }
+        paused = true;
+        socket.config().setAutoRead(false);
+        socket.eventLoop().schedule(this::resume, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void resume() {
+        long debt = frameRate.take(0, clock.getAsLong()); // may have grown since the pause began
+        if (debt > 0) {
+            socket.eventLoop().schedule(this::resume, debt, TimeUnit.NANOSECONDS);
+        } else {
+            paused = false;
+            socket.config().setAutoRead(true);
+        }
+    }
+
+    // --- writing ---
+
+    /** Sends a frame of the link itself, ahead of what waits in its channels. Never ends the link during the call. */
+    void send(OutFrame frame) {
+        if (!ended() && !writer.write(frame)) {
+            socket.eventLoop().execute(() -> cut(DisconnectReason.TOO_SLOW, "it does not read what it is sent"));
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
+        writer.onWritabilityChanged();
+        super.channelWritabilityChanged(ctx);
+    }
+
+    // --- ending ---
+
+    /** Ends the link after telling the peer why. Idempotent. */
+    void end(DisconnectReason code, String text) {
+        if (ended()) {
+            return;
+        }
+        if (stage == Stage.SECURING || !socket.isWritable()) {
+            cut(code, text);
+            return;
+        }
+        finish(new Ending(true, code, text));
+        // The peer closes when it has read this. Closing first could make its TCP drop the goodbye.
+        socket.writeAndFlush(Segments.ofLink(socket.alloc(), Frames.goodbye(code, text)));
+        socket.eventLoop().schedule(meter::closeAbruptly, GOODBYE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Ends the link at once, without a word to a peer that would not hear it. Idempotent. */
+    void cut(DisconnectReason code, String text) {
+        finish(new Ending(true, code, text));
+        meter.closeAbruptly();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        finish(new Ending(false, null, "the connection broke"));
+        super.channelInactive(ctx);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        LOG.debug("connection with {} failed", address, SafeText.thrown(cause));
+        reportsLinkageError(cause);
+        finish(new Ending(false, null, "the connection broke: " + cause.getMessage()));
+        meter.closeAbruptly();
+    }
+
+    /** A dialled address could not be reached. */
+    void unreachable(Throwable cause) {
+        LOG.debug("{} cannot be reached", address, SafeText.thrown(cause));
+        reportsLinkageError(cause);
+        String reason =
+                String.valueOf(cause.getMessage()).replaceAll("^.* failed[^:]*: |: \\S*/\\S*$", ""); // less the address
+        finish(new Ending(false, null, PeerText.printable(reason)));
+    }
+
+    /** Whether a class of this node could not be used; then the node is notified, as that is no fault of the peer. */
+    private boolean reportsLinkageError(Throwable thrown) {
+        Throwable cause = thrown;
+        for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
+            if (cause instanceof LinkageError error) {
+                events.onLinkageError(error);
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
+    }
+
+    /** Runs a task on the I/O thread when the socket is closed. */
+    void whenClosed(Runnable task) {
+        socket.closeFuture().addListener(closed -> task.run());
+    }
+
+    private void finish(Ending ending) {
+        if (ended()) {
+            return;
+        }
+        Stage reached = stage;
+        stage = Stage.ENDED;
+        events.onEnded(this, reached, ending);
+        channels.all().forEach(channel -> channel.finish(ending));
+    }
+}
