@@ -198,6 +198,25 @@ test("a page signs in whether its clock is behind or ahead, and when the gateway
   }
 });
 
+test('a hidden ledger needs its id, and tells its time and its health only in answer to a token', async (context) => {
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address, /** @type {RequestInit} */ init) => {
+    const token = new Headers(init.headers).get('authorization');
+    if (!token) {
+      return problem(401, 'NO_STATEMENT');
+    }
+    if (Number(token.split('.')[1]) <= GATEWAY_TIME) {
+      const expired = { reason: 'EXPIRED', values: { time: new Date(GATEWAY_TIME).toISOString() } };
+      return Response.json(expired, { status: 401, headers: { 'content-type': 'application/problem+json' } });
+    }
+    return Response.json(FIXED_ANSWERS[new URL(address).pathname] ?? { chainId: CHAIN_ID });
+  });
+  const options = { key: KEY_A, now: () => 0, takesGatewayTime: true };
+  await assert.rejects(connect(URL_OF_GATEWAY, options), { reason: 'CHAIN_ID_NEEDED' });
+  const client = await connect(URL_OF_GATEWAY, { ...options, chainId: CHAIN_ID });
+  assert.equal(client.now(), GATEWAY_TIME);
+  assert.deepEqual(await client.health(), { chainId: CHAIN_ID });
+});
+
 test('a gateway cannot set the clock of a client that has not allowed it', async (context) => {
   const gateway = gatewayWithClock(context);
   const client = await connect(URL_OF_GATEWAY, { key: KEY_A, now: () => GATEWAY_TIME });

@@ -39,7 +39,8 @@ abstract class InBrowser {
                         .setExecutablePath(Programs.find("chromium-headless-shell"))
                         .setArgs(List.of(
                                 "--disable-gpu",
-                                "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+                                "--host-resolver-rules=MAP localhost 127.0.0.1, MAP *.localhost 127.0.0.1,"
+                                        + " MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
         return playwright;
     }
 

@@ -42,7 +42,8 @@ final class Nginx implements AutoCloseable {
     Nginx(Path directory, String servers) throws Exception {
         this.directory = Files.createDirectories(directory);
         String certify = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test"
-                + " -addext subjectAltName=IP:127.0.0.1,DNS:ledger.example.org -keyout key.pem -out certificate.pem";
+                + " -addext subjectAltName=IP:127.0.0.1,DNS:ledger.example.org,DNS:ledgers.localhost"
+                + " -keyout key.pem -out certificate.pem";
         Programs.run(new ProcessBuilder(certify.split(" ")).directory(directory.toFile()));
         Files.writeString(directory.resolve("nginx.conf"), FRAME);
         Files.writeString(directory.resolve("servers.conf"), servers);
@@ -59,7 +60,12 @@ final class Nginx implements AutoCloseable {
 
     /** The text of {@code examples/deploy/nginx.conf} with the replacements that an operator would make. */
     static String shipped(Map<String, String> replacements) throws IOException {
-        String text = Files.readString(Path.of("../deploy/nginx.conf"));
+        return shipped("nginx.conf", replacements);
+    }
+
+    /** The same for another file of that folder. */
+    static String shipped(String file, Map<String, String> replacements) throws IOException {
+        String text = Files.readString(Path.of("../deploy", file));
         for (Map.Entry<String, String> replacement : replacements.entrySet()) {
             assertThat(text).contains(replacement.getKey());
             text = text.replace(replacement.getKey(), replacement.getValue());

@@ -3,7 +3,15 @@ import { forgetNames, nameAccountsOnScreen } from './js/page/account-names.js';
 import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { drawScreen } from './js/page/router.js';
-import { GATEWAY, checkSameLedger, readStatus, session, storedTrust } from './js/page/session.js';
+import {
+  GATEWAY,
+  OWN_KEY,
+  checkSameLedger,
+  expectedLedger,
+  readStatus,
+  session,
+  storedTrust,
+} from './js/page/session.js';
 import { currentSignIn } from './js/page/common-sign-in.js';
 import { Key, connect } from './tallystick.js';
 import { language } from './words.js';
@@ -79,10 +87,24 @@ async function keepUpToDate(client, signal) {
   }
 }
 
+/**
+ * A hidden ledger does not tell its id, which every statement needs.
+ * @param {Key} [key]
+ */
+function connectWith(key) {
+  const options = { key, takesGatewayTime: true };
+  return connect(GATEWAY, options).catch((error) => {
+    const chainId = expectedLedger();
+    return error.reason === 'CHAIN_ID_NEEDED' && chainId
+      ? connect(GATEWAY, { ...options, chainId })
+      : Promise.reject(error);
+  });
+}
+
 /** Connects with the key of a sign-in, or else this browser's, to the ledger that this browser first saw at this address. */
 async function openSession() {
-  session.key = (await currentSignIn())?.key ?? (await Key.load());
-  const client = await connect(GATEWAY, { key: session.key, takesGatewayTime: true });
+  session.key = (await currentSignIn())?.key ?? (await Key.load(OWN_KEY));
+  const client = await connectWith(session.key);
   client.trust = storedTrust(client.chainId);
   checkSameLedger(client.chainId);
   session.client = client;

@@ -87,8 +87,12 @@ public final class LedgerAddresses {
     /** Whether a host, given without its port, is that of the port or of a subdomain. */
     boolean has(String hostName) {
         return WebOrigins.isLoopback(hostName)
-                || !subdomainsOf(hostName).isEmpty()
-                || ofPort.given().stream().anyMatch(address -> address.getHost().equals(hostName));
+                || isGiven(hostName)
+                || !subdomainsOf(hostName).isEmpty();
+    }
+
+    private boolean isGiven(String hostName) {
+        return ofPort.given().stream().anyMatch(address -> address.getHost().equals(hostName));
     }
 
     /**
@@ -100,7 +104,7 @@ public final class LedgerAddresses {
      */
     NamedTarget resolve(HttpRequest head, String hostName) {
         List<URI> subdomains = subdomainsOf(hostName);
-        if (!subdomains.isEmpty()) {
+        if (!subdomains.isEmpty() && !isGiven(hostName)) { // which may end in .localhost
             String name = hostName.substring(0, hostName.indexOf('.'));
             return new NamedTarget(Optional.of(name), new GatewayAddresses(subdomains).resolve(head));
         }

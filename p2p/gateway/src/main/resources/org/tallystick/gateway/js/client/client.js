@@ -27,7 +27,7 @@ import { encodeCall } from './values.js';
 
 /**
  * @typedef {object} ConnectOptions
- * @property {string} [chainId] the ledger that you mean; without it the gateway's word is taken for it
+ * @property {string} [chainId] the ledger that you mean; without it the gateway is asked, which a hidden one refuses
  * @property {Key | KeyData} [key] to sign in and to make calls
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
@@ -168,7 +168,7 @@ export class Client {
   }
 
   /**
-   * The node's health and the id of its ledger. Needs no key.
+   * The node's health and the id of its ledger. Needs no key, unless the ledger is hidden.
    * @returns {Promise<any>}
    */
   health() {

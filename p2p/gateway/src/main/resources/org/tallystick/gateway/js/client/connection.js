@@ -261,11 +261,11 @@ export class Connection {
     try {
       return await this.#exchange(path, body, signal);
     } catch (thrown) {
-      const { status, reason } = /** @type {LedgerError} */ (thrown);
+      const { status, reason, values } = /** @type {LedgerError} */ (thrown);
       if (!this.#caller.setClock || status !== UNAUTHORIZED || !CLOCK_REASONS.includes(reason)) {
         throw thrown;
       }
-      const time = Date.parse((await this.health()).time);
+      const time = Date.parse(String(values?.time ?? (await this.health()).time));
       if (Number.isNaN(time)) {
         throw thrown;
       }
@@ -348,14 +348,26 @@ export class Connection {
   }
 
   /**
-   * The node's report on its health, which it also gives while it is unhealthy. Needs no token.
+   * The node's report on its health, which it also gives while it is unhealthy. Only a hidden ledger asks for a token.
    * @returns {Promise<any>}
+   * @throws {LedgerError} CHAIN_ID_NEEDED if the ledger is hidden or absent, and the caller has not said which it means
    */
   async health() {
-    const response = await this.#send('/health/live', { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS) });
+    const { url, chainId, keys } = this.#caller;
+    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS);
+    let response = await this.#send('/health/live', { signal });
+    if (response.status === UNAUTHORIZED && chainId && keys.length > 0) {
+      await response.body?.cancel();
+      const headers = { authorization: `Bearer ${await this.token()}` };
+      response = await this.#send('/health/live', { signal, headers });
+    }
     const report = await readJson(response).catch(() => null);
     if (report?.chainId) {
       return report;
+    }
+    if (report?.reason === 'NO_STATEMENT' && !chainId) {
+      const advice = `no public ledger is at ${url}; for a hidden one, pass its chainId and a reader's key`;
+      throw new LedgerError('CHAIN_ID_NEEDED', advice, { status: response.status });
     }
     if (report?.reason) {
       throw new LedgerError(report.reason, report.detail, { status: response.status });

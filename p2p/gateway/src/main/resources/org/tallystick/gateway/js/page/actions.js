@@ -16,6 +16,8 @@ export const FORBIDDEN = 403;
 /** These reasons need no technical detail and no alarm. */
 const ORDINARY_REASONS = [
   'NO_STATEMENT',
+  'CHAIN_ID_NEEDED',
+  'UNKNOWN_READER',
   'NO_PROJECTION',
   'INDETERMINATE',
   'CHANGED',

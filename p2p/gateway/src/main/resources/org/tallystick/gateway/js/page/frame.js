@@ -2,7 +2,7 @@
 import { language } from '../../words.js';
 import { output } from './actions.js';
 import { el, fill, link, note } from './elements.js';
-import { session, shownSchema } from './session.js';
+import { linkTo, session, shownSchema } from './session.js';
 import { sharedSignInBar } from './sign-in-bar.js';
 import { t } from './texts.js';
 
@@ -88,7 +88,8 @@ function pauseButton() {
 }
 
 function footerRow() {
-  const ledgerId = el('span', `${t('frame.ledgerId')}: `, el('code', session.client.chainId));
+  const { chainId } = session.client;
+  const ledgerId = el('span', `${t('frame.ledgerId')}: `, el('a', { href: linkTo(chainId) }, el('code', chainId)));
   const links = [link('proof', t('proof.fileTitle')), link('trust', t('trust.title'))];
   return el('div.row.between', ledgerId, links, pauseButton());
 }

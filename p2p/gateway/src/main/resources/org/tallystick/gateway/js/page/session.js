@@ -54,6 +54,15 @@ export const GATEWAY = new URL('../..', import.meta.url);
 /** The key in `localStorage` of the ledger's id. It has the path, since one host can serve several ledgers. */
 const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`;
 
+/** Ledgers on a shared port share the storage of their origin, so the path ends the name of what each of them keeps. */
+const OF_THIS_LEDGER = /\/ledgers\/[^/]+\/$/.test(GATEWAY.pathname) ? ` ${GATEWAY.pathname}` : '';
+
+/** The name under which the browser keeps the reader's own key. */
+export const OWN_KEY = `key${OF_THIS_LEDGER}`;
+
+const RECOVERIES = `recoveries${OF_THIS_LEDGER}`;
+const AUTHORITIES = `authorities${OF_THIS_LEDGER}`;
+
 const ISSUER_ID_LENGTH = 12;
 
 /** The gateway serves another ledger than at this browser's last visit. */
@@ -78,6 +87,22 @@ export function checkSameLedger(chainId) {
   if (localStorage[KNOWN_LEDGER] !== chainId) {
     throw new OtherLedgerError(localStorage[KNOWN_LEDGER], chainId);
   }
+}
+
+/**
+ * The id of a ledger that does not tell it: the one in the page's address, or else the one of an earlier visit.
+ * @returns {string | undefined}
+ */
+export function expectedLedger() {
+  return /[?&]ledger=([0-9a-f]{64})(&|$)/.exec(location.hash)?.[1] ?? localStorage[KNOWN_LEDGER];
+}
+
+/**
+ * The address with which a reader opens the page of a hidden ledger for the first time, as `HttpGateway.link`.
+ * @param {string} chainId
+ */
+export function linkTo(chainId) {
+  return `${GATEWAY.href}#/overview?ledger=${chainId}`;
 }
 
 /**
@@ -184,25 +209,25 @@ export function forgetCheckpoint() {
 
 /** @returns {string[]} the ids of the recoveries that the user of this browser has accepted */
 export function acceptedRecoveries() {
-  return localStorage.recoveries?.split(' ') ?? [];
+  return localStorage[RECOVERIES]?.split(' ') ?? [];
 }
 
 /** @param {string} id */
 export function acceptRecovery(id) {
-  localStorage.recoveries = [...acceptedRecoveries(), id].join(' ');
+  localStorage[RECOVERIES] = [...acceptedRecoveries(), id].join(' ');
 }
 
 export function forgetRecoveries() {
-  localStorage.removeItem('recoveries');
+  localStorage.removeItem(RECOVERIES);
 }
 
 /** @param {string} pem the certificates of the time-stamping authorities to trust from now on, besides the earlier ones */
 export function trustAuthorities(pem) {
-  localStorage.authorities = `${localStorage.authorities ?? ''}${pem}\n`;
+  localStorage[AUTHORITIES] = `${localStorage[AUTHORITIES] ?? ''}${pem}\n`;
 }
 
 export function forgetAuthorities() {
-  localStorage.removeItem('authorities');
+  localStorage.removeItem(AUTHORITIES);
 }
 
 /**
@@ -220,7 +245,7 @@ export function storedTrust(chainId) {
       return acceptedRecoveries();
     },
     get authorities() {
-      return localStorage.authorities;
+      return localStorage[AUTHORITIES];
     },
   };
 }

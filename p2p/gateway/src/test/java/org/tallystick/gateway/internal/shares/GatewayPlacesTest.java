@@ -8,7 +8,9 @@ import static org.tallystick.gateway.internal.shares.PayerTreeTest.member;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -81,6 +83,21 @@ class GatewayPlacesTest {
             open(new EmbeddedChannel(), SHARED).settle();
         }
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void strangersThatSpreadOverManyLedgersDisplaceNoReader() {
+        List<Channel> readers =
+                Stream.<Channel>generate(EmbeddedChannel::new).limit(9).toList();
+        readers.forEach(
+                reader -> open(reader, SHARED.at("")).moveTo(member("assen", 1).at("assen")));
+
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED.at(""))
+                    .moveTo(address((1 + i) + ".0.0.1").at("town-" + i));
+        }
+
+        assertThat(readers).allMatch(Channel::isOpen);
     }
 
     @Test

@@ -2,7 +2,7 @@
 import { Key } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { card, el, facts, link } from '../elements.js';
-import { reconnect, session } from '../session.js';
+import { OWN_KEY, reconnect, session } from '../session.js';
 import { sharedSignIn } from '../common-sign-in.js';
 import { t } from '../texts.js';
 
@@ -21,7 +21,7 @@ function ownKeyCard(key) {
   const result = output();
   const forgetButton = secondaryButton(t('key.forget'), result, async () => {
     if (confirm(t('key.confirmForget'))) {
-      await Key.forget();
+      await Key.forget(OWN_KEY);
       reconnect();
     }
   });
@@ -35,7 +35,7 @@ function ownKeyCard(key) {
  */
 async function useKey(pem, account) {
   const key = await Key.fromPem(pem);
-  await Key.from({ ...key, account: account || key.account }).save();
+  await Key.from({ ...key, account: account || key.account }).save(OWN_KEY);
   reconnect();
 }
 

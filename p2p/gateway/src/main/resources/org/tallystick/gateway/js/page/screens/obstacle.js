@@ -1,7 +1,7 @@
 // What the reader sees in place of a screen that cannot be shown: the reason, and a way to go on.
-import { FORBIDDEN, UNAUTHORIZED, problem } from '../actions.js';
-import { el, note } from '../elements.js';
-import { OtherLedgerError, acceptLedger, reconnect, session } from '../session.js';
+import { FORBIDDEN, UNAUTHORIZED, actionButton, idField, output, problem } from '../actions.js';
+import { card, el, note } from '../elements.js';
+import { OtherLedgerError, acceptLedger, expectedLedger, linkTo, reconnect, session } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { keyScreen } from './key.js';
 import { myDataScreen } from './my-data.js';
@@ -20,6 +20,17 @@ function otherLedgerScreen({ known, served }) {
     reconnect();
   };
   return { title: t('frame.cannotShow'), content: [warning, el('button', { onclick }, t('frame.useNewLedger'))] };
+}
+
+/** Asks which hidden ledger the reader means. The browser remembers the answer only once that ledger has answered. */
+function ledgerIdCard() {
+  const id = Object.assign(idField(), { pattern: '[0-9a-f]{64}', value: expectedLedger() ?? '' });
+  const result = output();
+  const openButton = actionButton(t('frame.openLedger'), result, async () => {
+    history.replaceState(null, '', linkTo(id.value));
+    reconnect();
+  });
+  return card(null, el('form', el('label', t('frame.ledgerId'), id), openButton), result);
 }
 
 /**
@@ -45,6 +56,9 @@ export async function obstacleScreen(error, parameters) {
   if (error instanceof OtherLedgerError) {
     return otherLedgerScreen(error);
   }
+  if (error.reason === 'CHAIN_ID_NEEDED') {
+    return { title: t('frame.signIn'), content: [problem(error), ledgerIdCard()] };
+  }
   const ownData = error.status === FORBIDDEN && session.client ? await ownDataScreen(parameters) : null;
   if (ownData) {
     return ownData;
@@ -52,7 +66,10 @@ export async function obstacleScreen(error, parameters) {
   const isRefusal = error.status === UNAUTHORIZED || error.status === FORBIDDEN;
   if (isRefusal && error.reason !== 'PROXY_REJECTED') {
     const key = await keyScreen();
-    return { title: t('frame.signIn'), content: [problem(error), key.content] };
+    return {
+      title: t('frame.signIn'),
+      content: [problem(error), key.content, error.reason === 'UNKNOWN_READER' && ledgerIdCard()],
+    };
   }
   return { title: t('frame.cannotShow'), content: problem(error) };
 }

@@ -1,0 +1,106 @@
+package org.tallystick.gateway.internal.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.projection.Town.FAMILY;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.internal.ManualRuntime;
+import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.Town;
+
+/** The clock begins at 0, and moves only when the test says so. */
+class ReaderScreeningTest {
+    private static final Hash CHAIN_ID = Sha256.hash(Bytes.utf8("hidden"));
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration MOMENT = Duration.ofMillis(1);
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final ReaderScreening screening = new ReaderScreening(
+            runtime, new WorkBudgets(100, runtime::nanoTime), SignatureProvider.PORTABLE.verifier(), PATIENCE);
+
+    private record PlayedLedger(Hash chainId, CompletableFuture<Boolean> answer)
+            implements ReaderScreening.HiddenLedger {
+        @Override
+        public boolean remembers(GatewayRequest head) {
+            return false;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress) {
+            return answer;
+        }
+    }
+
+    private static GatewayRequest signed(Hash chainId, long untilSeconds) {
+        ReaderStatement statement = ReaderStatement.sign(
+                chainId, TestRequests.GATEWAY, Town.id(FAMILY), Instant.ofEpochSecond(untilSeconds), FAMILY);
+        return TestRequests.head("GET", "/v1/status", Map.of("authorization", "Bearer " + statement.token()));
+    }
+
+    private CompletableFuture<Boolean> screen(Hash signedFor, Optional<CompletableFuture<Boolean>> answerOfLedger) {
+        CompletableFuture<Boolean> isKnown = screening.screen(
+                signed(signedFor, 60),
+                new RequestProgress(TestRequests.CLIENT),
+                answerOfLedger.map(answer -> new PlayedLedger(CHAIN_ID, answer)),
+                /* isLastResort= */ true);
+        assertThat(runtime.waitingExecutors())
+                .as("the signature is checked in every case")
+                .containsExactly("sign-ins");
+        runtime.runTasks();
+        return isKnown;
+    }
+
+    @Test
+    void aKnownReaderPassesAtOnce() {
+        assertThat(screen(CHAIN_ID, Optional.of(CompletableFuture.completedFuture(true))))
+                .isCompletedWithValue(true);
+    }
+
+    @Test
+    void everyRefusalComesAtTheSameTime() {
+        List<CompletableFuture<Boolean>> refusals = List.of(
+                screen(CHAIN_ID, Optional.empty()),
+                screen(Hash.ZERO, Optional.of(CompletableFuture.completedFuture(true))),
+                screen(CHAIN_ID, Optional.of(CompletableFuture.completedFuture(false))),
+                screen(CHAIN_ID, Optional.of(CompletableFuture.failedFuture(new IllegalStateException("failed")))));
+
+        runtime.advance(ReaderScreening.REFUSAL_TIME.minus(MOMENT));
+        assertThat(refusals).noneMatch(CompletableFuture::isDone);
+        runtime.advance(MOMENT);
+        assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).isCompletedWithValue(false));
+    }
+
+    @Test
+    void aLedgerThatHangsCountsAsAbsent() {
+        CompletableFuture<Boolean> isKnown = screen(CHAIN_ID, Optional.of(new CompletableFuture<>()));
+
+        runtime.advance(PATIENCE);
+        runtime.advance(MOMENT);
+
+        assertThat(isKnown).isCompletedWithValue(false);
+    }
+
+    @Test
+    void aRefusalForTheTimeTellsTheTime() {
+        HttpProblem tooLong = screening.refusalOf(signed(CHAIN_ID, 601));
+
+        assertThat(tooLong.reason()).isEqualTo("VALID_TOO_LONG");
+        assertThat(tooLong.document().values()).contains(Map.of("time", "1970-01-01T00:00:00Z"));
+        assertThat(screening.refusalOf(signed(CHAIN_ID, 600)).reason()).isEqualTo("UNKNOWN_READER");
+    }
+}
