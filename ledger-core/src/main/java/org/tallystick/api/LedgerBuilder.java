@@ -295,7 +295,7 @@ public final class LedgerBuilder {
     /**
      * Adds a listener for {@link Ledger#health()}. It is called after the node was opened, and within a second of each change,
      * until the node is closed. Its calls come one after another; a slow listener misses intermediate changes, and delays no
-     * other listener. On an idle tenant of a {@link LedgerHost}, a change of a service's warnings takes up to 20 seconds.
+     * other listener. On an idle tenant of a {@link LedgerHost}, a change that no block or peer causes takes up to 20 seconds.
      */
     public LedgerBuilder onHealthChange(Consumer<Health> listener) {
         onHealthChange.add(Objects.requireNonNull(listener, "listener"));

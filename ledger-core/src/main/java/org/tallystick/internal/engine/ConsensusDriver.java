@@ -26,6 +26,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 public final class ConsensusDriver {
     private static final Duration STATUS_LAG = Duration.ofMillis(100);
     private static final int CALM = 4;
+    private static final long MAX_BYTES_OF_A_PEER = 72L << 20;
     private static final int MAX_ANSWERS = 8;
 
     private final ConsensusProtocol protocol;
@@ -44,6 +45,7 @@ public final class ConsensusDriver {
     private volatile long began; // when the current event was taken up; 0 between events
     private volatile EngineStatus status;
     private volatile boolean started;
+    private volatile long bytesOfAPeer = MAX_BYTES_OF_A_PEER;
 
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
@@ -97,6 +99,16 @@ public final class ConsensusDriver {
         } else {
             post(event);
         }
+    }
+
+    /** How many bytes of one peer's messages may wait for the engine. */
+    public long bytesOfAPeer() {
+        return bytesOfAPeer;
+    }
+
+    /** Lowers {@link #bytesOfAPeer}, or raises it again. */
+    public void limitBytesOfAPeer(long bytes) {
+        bytesOfAPeer = Math.min(MAX_BYTES_OF_A_PEER, bytes);
     }
 
     /** Whether hardly anything waits for the engine. */

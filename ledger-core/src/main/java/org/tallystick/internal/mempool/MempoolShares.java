@@ -217,10 +217,12 @@ final class MempoolShares {
         if (share.payer().isReserved()) {
             return fullRoom.takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
         }
+        if (ownRoom(share.payer(), organisations).takes(held, size)) {
+            // Others may hold more than the whole room, from before it has shrunk. An organisation still finds its own.
+            return (hasMembers ? fullRoom : room).takes(ordinary, size);
+        }
         return room.takes(ordinary, size)
-                && (held.count() == 0
-                        || room.dividedBy(2).takes(ordinary, size)
-                        || ownRoom(share.payer(), organisations).takes(held, size));
+                && (held.count() == 0 || room.dividedBy(2).takes(ordinary, size));
     }
 
     private Room ownRoom(Payer payer, int organisations) {

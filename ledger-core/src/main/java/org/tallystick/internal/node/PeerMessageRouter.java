@@ -37,7 +37,6 @@ import org.tallystick.spi.transport.Topic;
  */
 final class PeerMessageRouter implements NetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMessageRouter.class);
-    private static final long MAX_WAITING_BYTES = 72L << 20;
     private static final int COST_OF_A_MESSAGE = 1_024;
 
     private final NodeLifecycle lifecycle;
@@ -167,7 +166,7 @@ final class PeerMessageRouter implements NetworkListener {
         if (waiting == null) {
             return;
         }
-        if (waiting.addAndGet(cost) > MAX_WAITING_BYTES) {
+        if (waiting.addAndGet(cost) > driver.bytesOfAPeer()) {
             waiting.addAndGet(-cost);
             return;
         }

@@ -74,7 +74,7 @@ final class StakingDuties {
     private void lookAfter(Duration pause) {
         if (node.lifecycle().isAlive()) {
             node.runtime()
-                    .schedule(
+                    .scheduleRoutine(
                             pause,
                             () -> CompletableFuture.supplyAsync(this::nextCall, thread)
                                     .thenCompose(this::send)

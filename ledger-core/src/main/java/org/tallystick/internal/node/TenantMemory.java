@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.runtime.Tenant;
+import org.tallystick.model.Parameters;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -15,8 +16,13 @@ import org.tallystick.spi.runtime.NodeRuntime;
 record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node, RecentChanges recent) {
     private static final Duration PACE = Duration.ofSeconds(1);
 
-    /** The mempool gets two of these parts, and the backlogs, both caches and the recent changes one each. */
-    private static final int PARTS = 6;
+    /** The mempool gets two parts. Unchecked transactions, peers' messages, both caches and the recent changes get one each. */
+    private static final int PARTS = 7;
+
+    /** However small the part, a peer's messages may be this many full blocks and {@link #VOTES_OF_A_PEER} bytes beside them. */
+    private static final int BLOCKS_OF_A_PEER = 2;
+
+    private static final int VOTES_OF_A_PEER = 256 << 10;
 
     /** What a projection may not have read yet when its ledger becomes idle. */
     private static final long RECENT_BYTES_WHILE_IDLE = 32 << 10;
@@ -34,7 +40,13 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
         if (isIdle) {
             parts.admission().validator().forgetVerified();
         }
-        int largest = parts.chain().head().epochInfo().config().parameters().maxTransactionBytes();
+        Parameters parameters = parts.chain().head().epochInfo().config().parameters();
+        int peers = Math.max(1, parts.peerNetwork().peers().size());
+        long ofAPeer =
+                Math.max(BLOCKS_OF_A_PEER * (long) parameters.maxBlockBytes() + VOTES_OF_A_PEER, part / 2 / peers);
+        parts.health().driver().limitBytesOfAPeer(ofAPeer);
+        parts.health().syncer().limitBytesOfAPeer(ofAPeer);
+        int largest = parameters.maxTransactionBytes();
         long pending = parts.mempool().limitMemory(2 * part, largest)
                 + parts.admission().limitMemory(part);
         long cached = parts.chain().limitCaches(isIdle ? 0 : part);

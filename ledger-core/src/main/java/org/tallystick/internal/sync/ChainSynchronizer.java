@@ -171,6 +171,11 @@ public final class ChainSynchronizer {
         });
     }
 
+    /** Limits the bytes of the blocks that a peer has sent unasked, and that wait to be read. */
+    public void limitBytesOfAPeer(long bytes) {
+        news.limitBytesOfAPeer(bytes);
+    }
+
     public Presence presence() {
         return presence;
     }

@@ -18,6 +18,7 @@ public final class PeerTaskQueue {
     private final long mostOfAll;
     private final Map<NodeId, Long> waiting = new HashMap<>(); // guarded by itself; of those of whom something does
     private long all; // guarded by waiting
+    private volatile long limitOfAPeer = Long.MAX_VALUE;
 
     /**
      * @param mostOfAPeer bytes; at least the largest message
@@ -34,12 +35,17 @@ public final class PeerTaskQueue {
         return new PeerTaskQueue(thread, (long) mostOfAPeer * COST_OF_A_MESSAGE, (long) mostOfAll * COST_OF_A_MESSAGE);
     }
 
+    /** Lowers the bytes of a peer, or raises them again; at least the largest message. */
+    void limitBytesOfAPeer(long bytes) {
+        limitOfAPeer = bytes;
+    }
+
     /** Has a message read when its turn comes; false when it was dropped. */
     public boolean add(NodeId peer, int bytes, Runnable reading) {
         long cost = bytes + (long) COST_OF_A_MESSAGE;
         synchronized (waiting) {
             long own = waiting.getOrDefault(peer, 0L);
-            if (own + cost > mostOfAPeer || all + cost > mostOfAll) {
+            if (own + cost > Math.min(mostOfAPeer, limitOfAPeer) || all + cost > mostOfAll) {
                 return false;
             }
             waiting.put(peer, own + cost);

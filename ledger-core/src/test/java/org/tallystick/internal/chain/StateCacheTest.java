@@ -188,4 +188,16 @@ class StateCacheTest {
         assertThat(cache.bytes()).isZero();
         assertThat(reads).isPositive();
     }
+
+    @Test
+    void aLowerBoundGivesMemoryBackAndLosesNoValue() {
+        for (int number = 0; number < 80; number++) {
+            write(key(number), Bytes.utf8("value"));
+        }
+        cache.limit(5_000);
+        assertThat(cache.bytes()).isBetween(1L, 5_000L);
+        cache.limit(0);
+        assertThat(cache.get(key(79))).isEqualTo(Bytes.utf8("value"));
+        assertThat(cache.bytes()).isZero();
+    }
 }

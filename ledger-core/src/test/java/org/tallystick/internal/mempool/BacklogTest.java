@@ -30,4 +30,17 @@ class BacklogTest {
         assertThat(fill("hostile", 1_000)).isEqualTo(5);
         assertThat(backlog.reserve("honest", 1_000)).isTrue();
     }
+
+    @Test
+    void aSourceGetsHalfOfTheMemoryThatAHostAllows() {
+        Backlog large = new Backlog(16_384, 128 << 20);
+        large.limitMemory(1 << 20);
+        int taken = 0;
+        while (large.reserve("hostile", 1_024 - Holdings.HEAP_OVERHEAD)) {
+            taken++;
+        }
+        assertThat(taken).isEqualTo(512);
+        assertThat(large.limitMemory(1 << 20)).isEqualTo(512 << 10);
+        assertThat(large.reserve("honest", 100)).isTrue();
+    }
 }

@@ -292,4 +292,18 @@ class MempoolTest {
             }
         }
     }
+
+    @Test
+    void aHostThatIsShortOfMemoryShrinksTheRoomAndEvictsNothing() {
+        Mempool large = new Mempool(MempoolLimits.DEFAULT, new AccountValidator(Parameters.DEFAULT));
+        for (int sequence = 0; sequence < LoadShedder.FEW; sequence++) {
+            large.add(transaction(1, sequence), () -> reads, NOW, NOW);
+        }
+        assertThat(large.limitMemory(0, 128 << 10)).isPositive();
+
+        assertThat(reason(large.add(transaction(2, 0), () -> reads, NOW, NOW))).isEqualTo(Reason.POOL_FULL);
+        assertThat(large.size()).isEqualTo(LoadShedder.FEW);
+        large.limitMemory(1 << 20, 128 << 10);
+        assertThat(large.add(transaction(2, 0), () -> reads, NOW, NOW)).isInstanceOf(Admission.Added.class);
+    }
 }
