@@ -335,7 +335,7 @@ public final class BridgeContract extends RecordContract {
                 lookup("offers", Hash.class, Bytes.class),
                 lookup("epochs", EpochKey.class, Epoch.class));
         ProofChecks checks = new ProofChecks(finality);
-        Registrations registrations = new Registrations(tables, checks);
+        RegistrationRules registrations = new RegistrationRules(tables, checks);
         ClientRules clients = new ClientRules(tables, checks);
         AcceptanceRules events = new AcceptanceRules(
                 tables,

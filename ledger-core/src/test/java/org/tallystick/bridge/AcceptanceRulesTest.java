@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.example.post.Archive;
-import org.example.post.Inbox;
+import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.Test;
 import org.tallystick.bridge.BridgeContract.AlreadyAccepted;
@@ -64,8 +64,8 @@ class AcceptanceRulesTest extends BridgeBench {
 
         assertReverts(new AlreadyAccepted(), () -> receive(letter));
         assertReverts(new AlreadyAccepted(), () -> keep(letter, 7, "outbox"));
-        assertThat(bench.query(new Inbox.CountOf(7))).isOne();
-        assertThat(bench.query(new Inbox.Sender())).contains(delft.chainId());
+        assertThat(bench.query(new Letterbox.CountOf(7))).isOne();
+        assertThat(bench.query(new Letterbox.Sender())).contains(delft.chainId());
     }
 
     @Test
@@ -91,20 +91,20 @@ class AcceptanceRulesTest extends BridgeBench {
                     new Proven<>("delft", letter(7), index, letters.get(0).proof());
             assertRejected(Fault.OTHER_CLAIM, () -> receive(outside));
         }
-        assertThat(bench.query(new Inbox.CountOf(7))).isEqualTo(2);
+        assertThat(bench.query(new Letterbox.CountOf(7))).isEqualTo(2);
     }
 
     @Test
     void aCallThatRevertsOrAnotherAccountsAcceptUsesNothingUp() throws Exception {
         Proven<Outbox.Sent> letter = delft.emit(letter(-1));
-        assertReverts(new Inbox.Unwelcome(), () -> receive(letter));
+        assertReverts(new Letterbox.Unwelcome(), () -> receive(letter));
         Hash form = BridgeContract.formOf(letter.eventType());
         bench.call(relay, new BridgeContract.Accept("delft", "outbox", form, letter.eventData(), 0, letter.proof()));
 
-        bench.call(relay, new Inbox.Relent());
+        bench.call(relay, new Letterbox.Relent());
         receive(letter);
 
-        assertThat(bench.query(new Inbox.CountOf(-1))).isOne();
+        assertThat(bench.query(new Letterbox.CountOf(-1))).isOne();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.example.post.Archive;
-import org.example.post.Inbox;
+import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.tallystick.bridge.BridgeContract.Client;
@@ -20,7 +20,7 @@ import org.tallystick.testkit.ForeignLedger;
 
 /** A ledger with an inbox, loaded from its class files, that follows the ledger {@code delft}. */
 abstract class BridgeBench {
-    final ContractBench bench = new ContractBench(new Inbox(), new Archive());
+    final ContractBench bench = new ContractBench(new Letterbox(), new Archive());
     final AccountId relay = bench.account("relay");
     ForeignLedger delft;
 
@@ -38,7 +38,7 @@ abstract class BridgeBench {
     }
 
     void receive(Proven<Outbox.Sent> letter) throws ContractRevert {
-        bench.call(relay, new Inbox.Receive(letter));
+        bench.call(relay, new Letterbox.Receive(letter));
     }
 
     void update(ForeignLedger from) throws ContractRevert {

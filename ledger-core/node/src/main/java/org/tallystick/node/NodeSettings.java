@@ -157,6 +157,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Adds projection, anchors, application and gateway to a node, as far as it has them, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
+        new BridgeSettings(this).requireNone();
         return addServices(node, projection, gateway());
     }
 

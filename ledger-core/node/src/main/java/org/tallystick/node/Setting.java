@@ -34,6 +34,7 @@ public enum Setting {
             "Whether the account makes the calls of all contracts that are due, and carries out delayed proposals"),
     RELAY("false", "Whether the gateway shows all polls to the public, and the account submits their ballots"),
     OTHER_RELAYS("", "https://HOST of other gateways that relay, which a voter's page tries next"),
+    BRIDGES("", "Other tenants whose events the account relays to this one, each TENANT/CONTRACT:CONTRACT/CALL"),
     PROJECTION("true", "Whether to write tables and events into the database"),
     DATABASE_URL("", "jdbc:postgresql://HOST/DATABASE?user=USER; H2 in the directory if empty"),
     DATABASE_PASSWORD_FILE("", "The file with the database's password"),

@@ -80,10 +80,11 @@ final class SharedResources implements AutoCloseable {
         tenant.storage();
         tenant.flag(Setting.PROJECTION);
         tenant.application();
+        new BridgeSettings(tenant).relays(other -> Optional.empty());
     }
 
-    /** Opens the ledger of a tenant. */
-    Ledger open(String name, NodeSettings tenant) {
+    /** Opens the ledger of a tenant; {@code others} gives those of the host that are open, by name. */
+    Ledger open(String name, NodeSettings tenant, Function<String, Optional<Ledger>> others) {
         NetworkSettings network = new NetworkSettings(tenant);
         LedgerBuilder node = tenant.builder(
                         additions.contracts(),
@@ -93,6 +94,7 @@ final class SharedResources implements AutoCloseable {
                 .host(threads);
         tenant.addServices(node, projection(name, tenant), http.map(port -> network.gatewayOn(port, name)));
         FirstRoles.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
+        new BridgeSettings(tenant).relays(others).forEach(node::service);
         additions.customizers().forEach(customizer -> customizer.accept(name, node));
         return node.open();
     }

@@ -20,6 +20,7 @@ record TenantSettings(NodeSettings host, String name) {
             Setting.TENANTS,
             Setting.CHECKPOINT,
             Setting.DECLARE_LOSS,
+            Setting.BRIDGES,
             Setting.GATEWAY_ADDRESSES);
 
     /** These files stay in the host's directory. */

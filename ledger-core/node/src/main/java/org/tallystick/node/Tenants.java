@@ -124,7 +124,7 @@ final class Tenants {
                 throw new LedgerException(settings.path(Setting.GENESIS) + " is not the genesis of " + tenant.chain()
                         + "; put that back");
             }
-            slot.opened(resources.open(slot.name, settings), settings);
+            slot.opened(resources.open(slot.name, settings, name -> open(name).map(TenantSlot.Open::ledger)), settings);
         } catch (RuntimeException | Error e) {
             settings.close();
             throw e;

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Proven;
-import org.tallystick.crypto.Signer;
 import org.tallystick.model.ContractId;
 
 /**
@@ -31,16 +31,16 @@ import org.tallystick.model.ContractId;
 public final class EventRelay implements LedgerService {
     private final String sourceName;
     private final Supplier<Optional<Ledger>> source;
-    private final Signer signer;
+    private final Function<Ledger, AccountClient> account;
     private final List<Function<Ledger, RelayRoute.Names>> routes = new ArrayList<>();
     private final RelayStatus status;
     private RelayLoop loop;
     private boolean isClosed;
 
-    private EventRelay(String sourceName, Supplier<Optional<Ledger>> source, Signer signer) {
+    private EventRelay(String sourceName, Supplier<Optional<Ledger>> source, Function<Ledger, AccountClient> account) {
         this.sourceName = new ContractId(sourceName).name();
         this.source = Objects.requireNonNull(source, "source");
-        this.signer = Objects.requireNonNull(signer, "signer");
+        this.account = Objects.requireNonNull(account, "account");
         this.status = new RelayStatus(sourceName);
     }
 
@@ -49,11 +49,12 @@ public final class EventRelay implements LedgerService {
      *
      * @param name under which the target's governors register the source
      * @param source gives this process's node of it, or nothing while that is not open; asked before each round of work
-     * @param signer the only key of an account that can send on the target
+     * @param account gives the account that sends on the target, as in {@code ledger -> ledger.account(key)}; asked at the start
      * @throws IllegalArgumentException when the name has not the form of a contract's id
      */
-    public static EventRelay from(String name, Supplier<Optional<Ledger>> source, Signer signer) {
-        return new EventRelay(name, source, signer);
+    public static EventRelay from(
+            String name, Supplier<Optional<Ledger>> source, Function<Ledger, AccountClient> account) {
+        return new EventRelay(name, source, account);
     }
 
     /**
@@ -89,7 +90,7 @@ public final class EventRelay implements LedgerService {
         if (loop != null || isClosed) {
             throw new IllegalStateException("a relay serves one node, once");
         }
-        RelayRound round = new RelayRound(sourceName, target, target.account(signer), List.copyOf(routes), status);
+        RelayRound round = new RelayRound(sourceName, target, account.apply(target), List.copyOf(routes), status);
         loop = new RelayLoop(source, target, round, status);
         loop.start();
     }

@@ -39,7 +39,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         return new Release(code.id().name(), code.version(), Optional.of(code.hash()), 0);
     }
 
-    /** Adds {@code access}, {@code accounts}, {@code attachments} or {@code token} to a ledger that lacks it. */
+    /** Adds {@code access}, {@code accounts}, {@code attachments}, {@code bridge} or {@code token} to a ledger that lacks it. */
     public static Release builtIn(ContractId contract) {
         return new Release(contract.name(), 1, Optional.empty(), 0);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
-import org.example.post.Inbox;
+import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class EventRelayTest {
     private static final Duration MONTH = Duration.ofDays(30);
 
     private final RelayedLedger source = new RelayedLedger(new Outbox());
-    private final RelayedLedger target = new RelayedLedger(new Inbox());
+    private final RelayedLedger target = new RelayedLedger(new Letterbox());
     private final List<EventRelay> relays = new ArrayList<>();
 
     @AfterEach
@@ -39,13 +39,14 @@ class EventRelayTest {
     }
 
     private EventRelay relay(int account) {
-        EventRelay relay = EventRelay.from("delft", () -> Optional.of(source.ledger), MockSigner.numbered(account));
+        EventRelay relay = EventRelay.from(
+                "delft", () -> Optional.of(source.ledger), ledger -> ledger.account(MockSigner.numbered(account)));
         relays.add(relay);
         return relay;
     }
 
     private EventRelay start(int account) {
-        EventRelay relay = relay(account).carry("outbox", Inbox.Receive.class);
+        EventRelay relay = relay(account).carry("outbox", Letterbox.Receive.class);
         relay.start(target.ledger);
         return relay;
     }
@@ -96,7 +97,7 @@ class EventRelayTest {
         awaitRest(relay, 2);
         until(() -> relay.warnings().isEmpty());
         assertThat(target.countOf(2)).isZero();
-        assertThatIllegalStateException().isThrownBy(() -> relay.carry("outbox", Inbox.Receive.class));
+        assertThatIllegalStateException().isThrownBy(() -> relay.carry("outbox", Letterbox.Receive.class));
     }
 
     @Test
@@ -126,7 +127,7 @@ class EventRelayTest {
         assertThat(figure(relay, "parked_events")).isOne();
         relay.close();
 
-        target.call(new Inbox.Relent());
+        target.call(new Letterbox.Relent());
         EventRelay restarted = start(1);
 
         awaitLetter(-1);

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.example.post.Inbox;
+import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
@@ -85,7 +85,7 @@ final class RelayedLedger implements AutoCloseable {
     }
 
     long countOf(long number) {
-        return ledger.query(new Inbox.CountOf(number)).join();
+        return ledger.query(new Letterbox.CountOf(number)).join();
     }
 
     @Override

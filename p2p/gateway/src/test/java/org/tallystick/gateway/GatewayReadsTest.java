@@ -48,6 +48,7 @@ class GatewayReadsTest extends GatewayFixture {
                 .containsExactly(id.toHex());
         assertThat(json(get("/v1/blocks/1?index=1")).get("transactions").size()).isZero();
         assertThat(outcome(get("/v1/proofs/transactions/" + id))).isEqualTo("200");
+        assertThat(outcome(get("/v1/proofs/receipts/" + id))).isEqualTo("200");
         assertThat(Stream.of("transactions/" + Hash.ZERO, "proofs/transactions/" + Hash.ZERO, "proofs/erasures/1"))
                 .map(path -> outcome(get("/v1/" + path)))
                 .containsOnly("404 NOT_FOUND");

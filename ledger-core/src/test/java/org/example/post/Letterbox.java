@@ -15,7 +15,7 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.model.Hash;
 
 /** Counts the letters of the outbox of the ledger {@code delft}. It refuses negative numbers until it is told otherwise. */
-public final class Inbox extends RecordContract {
+public final class Letterbox extends RecordContract {
     /** Takes a letter. */
     public record Receive(Proven<Outbox.Sent> letter) implements Call<Void> {}
 
@@ -37,7 +37,7 @@ public final class Inbox extends RecordContract {
     private final StateMap<Long, Long> counts = lookup("counts", Long.class, Long.class);
     private final StateValue<Boolean> lenient = value("lenient", Boolean.class);
 
-    public Inbox() {
+    public Letterbox() {
         super("inbox", 1);
         act(Receive.class, this::receive);
         act(Relent.class, (call, context) -> lenient.set(context, true));

@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.testkit.ContractBench;
 
-class RegistrationsTest extends BridgeBench {
+class RegistrationRulesTest extends BridgeBench {
     private static final Duration DAY = Duration.ofDays(1);
 
     private Hash offer(Checkpoint checkpoint) throws ContractRevert {

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 
 /** How the governors begin and end the trust in another ledger. */
-record Registrations(ClientTables tables, ProofChecks checks) {
+record RegistrationRules(ClientTables tables, ProofChecks checks) {
     /** A registration removes this many epochs of the one before, so that its cost has a bound. Others stay unread. */
     private static final int MAX_REMOVED_EPOCHS = 256;
 

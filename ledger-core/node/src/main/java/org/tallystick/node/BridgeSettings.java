@@ -1,0 +1,40 @@
+package org.tallystick.node;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.api.Ledger;
+import org.tallystick.bridge.relay.EventRelay;
+
+/** Makes a tenant's relays from its setting {@code bridges}. The tenant's governors register each source under its name here. */
+record BridgeSettings(NodeSettings settings) {
+    /** A source tenant alone, or with its contract and the contract and call here. */
+    private static final Pattern ROUTE = Pattern.compile("([a-z][a-z0-9-]*)(?:/([^/:]+):([^/:]+)/([A-Z]\\w*))?");
+
+    /** One relay for each source; {@code tenants} gives a tenant's ledger while it is open. */
+    List<EventRelay> relays(Function<String, Optional<Ledger>> tenants) {
+        Map<String, EventRelay> bySource = new LinkedHashMap<>();
+        settings.each(Setting.BRIDGES, text -> {
+            Matcher route = ROUTE.matcher(text);
+            if (!route.matches()) {
+                throw new IllegalArgumentException(text + " is no route. Write the other tenant and its contract, then"
+                        + " the contract and the call here, as in delft/citypass:settlement/Guarantee");
+            }
+            EventRelay relay = bySource.computeIfAbsent(
+                    route.group(1), name -> EventRelay.from(name, () -> tenants.apply(name), settings::client));
+            return route.group(2) == null ? relay : relay.carry(route.group(2), route.group(3), route.group(4));
+        });
+        return List.copyOf(bySource.values());
+    }
+
+    /** For a node that is no tenant, and so has no other ledger to read. */
+    void requireNone() {
+        if (!settings.text(Setting.BRIDGES).isEmpty()) {
+            throw settings.wrong(Setting.BRIDGES, "only a tenant of a host has other ledgers beside it");
+        }
+    }
+}
