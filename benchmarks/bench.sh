@@ -67,6 +67,7 @@ case "${1:-} ${2:-}" in
     belenios_program
     flags=-Xmx64m
     ;;
+'tenants '*) flags='-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' log_level=error ;;
 'start '*) flags='-Xmx128m -XX:+UseSerialGC' ;;
 *) flags=-Xmx256m log_level=warn ;; # JMH hands its own flags to its forks, so no collector is chosen here
 esac

@@ -15,6 +15,7 @@ import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.soak.Soak;
 import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
+import org.tallystick.benchmarks.tenants.TenantsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,6 +44,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             Soak.class,
             StateCommitCommand.class,
             StartCommand.class,
+            TenantsCommand.class,
             GatewayBenchCommand.class,
             PollBenchCommand.class
         },

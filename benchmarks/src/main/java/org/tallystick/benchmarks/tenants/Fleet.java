@@ -1,0 +1,134 @@
+package org.tallystick.benchmarks.tenants;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.NodeId;
+import org.tallystick.node.LedgerTemplate;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.cluster.ChildJvm;
+
+/** Four organisations, each with a {@link HostProgram} on a loopback address of its own. For one thread. */
+final class Fleet implements AutoCloseable {
+    private final Path root;
+    private final List<String> jvmFlags;
+    private final ChildJvm[] processes = new ChildJvm[Books.HOSTS];
+    private final String[] peerAddresses = new String[Books.HOSTS];
+    private final String[] httpAddresses = new String[Books.HOSTS];
+    private final List<LedgerTemplate.Member> members = new ArrayList<>();
+
+    Fleet(Path root, List<String> jvmFlags) {
+        this.root = root;
+        this.jvmFlags = jvmFlags;
+    }
+
+    /** Makes the organisations' keys, and starts their hosts without tenants. */
+    void create() {
+        for (int host = 0; host < Books.HOSTS; host++) {
+            String anyPort = "127.33.0." + (host + 1) + ":0";
+            String name = Books.hostNames().get(host);
+            try (NodeSettings settings = HostProgram.settings(directory(host), anyPort, anyPort)) {
+                settings.createKeys();
+                peerAddresses[host] = anyPort;
+                httpAddresses[host] = anyPort;
+                start(host);
+                Governor governor = new Governor(
+                        name,
+                        AccountCodec.idOf(settings.account().publicKey()),
+                        Books.key("recovery of " + name).publicKey());
+                members.add(
+                        new LedgerTemplate.Member(settings.validator(name), governor, List.of(peerAddresses[host])));
+            }
+        }
+    }
+
+    /** Starts a host on the addresses that it had, and returns when it has opened its tenants. */
+    void start(int host) {
+        processes[host] = ChildJvm.command(HostProgram.class)
+                .jvmOptions(jvmFlags)
+                .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                .arguments(host, directory(host), peerAddresses[host], httpAddresses[host])
+                .errorsTo(root.resolve("host-" + host + ".log"))
+                .start();
+        String[] addresses = ask(host, "addresses").split(" ");
+        peerAddresses[host] = addresses[0];
+        httpAddresses[host] = addresses[1];
+    }
+
+    void kill(int host) {
+        processes[host].kill();
+    }
+
+    /** Writes a template of the four organisations, whose ledgers also admit some other nodes. */
+    Path template(String name, PrivateKey... otherNodes) {
+        LedgerTemplate.Member first = members.get(0);
+        Genesis.Builder model = NodeSettings.founding("model", List.of())
+                .validator(first.validator())
+                .governance(new Governance(List.of(first.governor()), 1, 1));
+        Stream.of(otherNodes).forEach(key -> model.node(new NodeId(key.publicKey())));
+        Path file = root.resolve(name + ".json");
+        new LedgerTemplate(model.build(), members, List.of()).save(file);
+        return file;
+    }
+
+    Path directory(int host) {
+        return root.resolve("host-" + host);
+    }
+
+    String peerAddress(int host) {
+        return peerAddresses[host];
+    }
+
+    URI httpPort(int host) {
+        return URI.create("http://" + httpAddresses[host]);
+    }
+
+    ProcessHandle process(int host) {
+        return processes[host].process().toHandle();
+    }
+
+    /** Sends one host a request of {@link HostProgram}, and waits for the answer. */
+    String ask(int host, Object... words) {
+        try {
+            return processes[host].ask(Stream.of(words).map(Object::toString).collect(Collectors.joining(" ")));
+        } catch (IOException e) {
+            throw new UncheckedIOException("host " + host + " has failed at the request " + words[0], e);
+        }
+    }
+
+    /** The same for an answer that is a list of numbers. */
+    long[] numbers(int host, Object... words) {
+        return Stream.of(ask(host, words).split(" ")).mapToLong(Long::parseLong).toArray();
+    }
+
+    /** Sends all hosts that run a request at the same time, and returns their answers. */
+    List<String> askAll(Object... words) {
+        List<CompletableFuture<String>> answers = IntStream.range(0, Books.HOSTS)
+                .filter(host -> processes[host].isAlive())
+                .mapToObj(
+                        host -> CompletableFuture.supplyAsync(() -> ask(host, words), task -> new Thread(task).start()))
+                .toList();
+        return answers.stream().map(CompletableFuture::join).toList();
+    }
+
+    @Override
+    public void close() {
+        for (ChildJvm process : processes) {
+            if (process != null) {
+                process.kill();
+            }
+        }
+    }
+}

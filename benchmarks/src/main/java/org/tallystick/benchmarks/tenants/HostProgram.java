@@ -1,0 +1,196 @@
+package org.tallystick.benchmarks.tenants;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.model.Outcome;
+import org.tallystick.node.LedgerTemplate;
+import org.tallystick.node.NodeHost;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/** One host in a process of its own. It answers each line of its input with one line; {@link #answer} has the requests. */
+final class HostProgram {
+    private static final int LEDGERS_AT_ONCE = 8;
+
+    private final NodeHost host;
+    private final int number;
+    private final Map<Integer, AtomicLong> confirmed = new ConcurrentHashMap<>(); // transfers by ledger
+    private final AtomicLong floodAttempts = new AtomicLong();
+    private final AtomicLong clientsRunning = new AtomicLong();
+    private final Map<Integer, Executor> senders = new HashMap<>(); // by ledger
+    private volatile boolean loading;
+    private TenantFlood flood;
+
+    private HostProgram(NodeHost host, int number) {
+        this.host = host;
+        this.number = number;
+    }
+
+    /** The arguments are the host's number, its directory, and the addresses for peers and for HTTP. */
+    public static void main(String[] arguments) throws IOException {
+        try (NodeSettings settings = settings(Path.of(arguments[1]), arguments[2], arguments[3]);
+                NodeHost host = NodeHost.builder(settings).open()) {
+            HostProgram program = new HostProgram(host, Integer.parseInt(arguments[0]));
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                System.out.println(program.answer(line.split(" ")));
+            }
+        }
+    }
+
+    /** The defaults of the program, with a gateway and without lists in SQL. */
+    static NodeSettings settings(Path directory, String peerAddress, String httpAddress) {
+        return new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY,
+                        directory.toString(),
+                        Setting.LISTEN,
+                        peerAddress,
+                        Setting.GATEWAY_LISTEN,
+                        httpAddress,
+                        Setting.HOST_LISTEN,
+                        "127.0.0.1:0",
+                        Setting.PROJECTION,
+                        "false"));
+    }
+
+    /** Most requests name a range of ledgers: the first, and the one after the last. */
+    private Object answer(String[] words) {
+        IntFunction<Integer> at = index -> Integer.parseInt(words[index]);
+        return switch (words[0]) {
+            case "addresses" ->
+                host.listenAddress() + " " + host.uri().orElseThrow().getAuthority();
+            case "found" -> found(at.apply(1), at.apply(2), LedgerTemplate.load(Path.of(words[3])), words[4]);
+            case "ready" ->
+                forEach(at.apply(1), at.apply(2), ledger -> ledger(ledger).ready());
+            case "issue" -> forEach(at.apply(1), at.apply(2), this::issue);
+            case "pay" -> forEach(at.apply(1), at.apply(2), ledger -> pay(ledger, client(ledger)));
+            case "load" -> load(at.apply(1), at.apply(2), at.apply(3));
+            case "unload" -> {
+                loading = false;
+                yield clientsRunning.get();
+            }
+            case "flood" -> {
+                flood = new TenantFlood(ledger(at.apply(1)), number, floodAttempts);
+                yield "started";
+            }
+            case "calm" -> {
+                flood.close();
+                yield floodAttempts.getAndSet(0);
+            }
+            case "quota" -> setQuota(Books.ledgerName(at.apply(1)), words[2]);
+            case "health" -> ledger(at.apply(1)).health().describe().replace('\n', ' ');
+            case "move" -> {
+                host.move(Books.ledgerName(at.apply(1)), words[2]);
+                yield host.tenant(Books.ledgerName(at.apply(1))).isEmpty();
+            }
+            case "confirmed" -> list(at.apply(1), at.apply(2), this::confirmedOn);
+            case "paid" ->
+                list(
+                        at.apply(1),
+                        at.apply(2),
+                        ledger ->
+                                ledger(ledger).query(Books.paidBy(at.apply(3))).join());
+            case "heads" ->
+                list(at.apply(1), at.apply(2), ledger -> ledger(ledger).head().hash());
+            default -> throw new IllegalArgumentException("there is no request " + words[0]);
+        };
+    }
+
+    private Ledger ledger(int ledger) {
+        String name = Books.ledgerName(ledger);
+        return host.ledger(name)
+                .orElseThrow(() -> new IllegalStateException(name + " is not open: " + host.tenant(name)));
+    }
+
+    private AccountClient client(int ledger) {
+        return ledger(ledger).account(Books.client(number));
+    }
+
+    private AtomicLong confirmedOn(int ledger) {
+        return confirmed.computeIfAbsent(ledger, first -> new AtomicLong());
+    }
+
+    private String found(int from, int to, LedgerTemplate template, String reader) {
+        Map<String, String> own = Map.of(Setting.GATEWAY_READERS.key(), reader);
+        return list(from, to, ledger -> host.found(Books.ledgerName(ledger), template, Books.hostNames(), own));
+    }
+
+    private String setQuota(String name, String megabytes) {
+        Map<String, String> own = new HashMap<>(host.configuration(name));
+        own.put(Setting.QUOTA_MB.key(), megabytes);
+        host.configure(name, own);
+        return megabytes;
+    }
+
+    private CompletableFuture<?> issue(int ledger) {
+        return client(ledger).call(Books.issue(number)).thenApply(result -> result.resultOrThrow());
+    }
+
+    private CompletableFuture<?> pay(int ledger, AccountClient client) {
+        return client.call(Books.payment(number, Books.marker(ledger))).thenAccept(result -> {
+            if (result.submitted() instanceof SubmitResult.Final done
+                    && done.receipt().outcome() instanceof Outcome.Succeeded) {
+                confirmedOn(ledger).incrementAndGet();
+            }
+        });
+    }
+
+    private long load(int from, int to, int clientsOfEach) {
+        loading = true;
+        for (int ledger = from; ledger < to; ledger++) {
+            AccountClient client = client(ledger);
+            Executor sender = senders.computeIfAbsent(
+                    ledger,
+                    first -> ledger(first).operations().newRuntime("load").serial("sender"));
+            for (int i = 0; i < clientsOfEach; i++) {
+                clientsRunning.incrementAndGet();
+                keepPaying(ledger, client, sender);
+            }
+        }
+        return clientsRunning.get();
+    }
+
+    private void keepPaying(int ledger, AccountClient client, Executor sender) {
+        if (loading) {
+            // On the tenant's own threads, so that signing counts towards its share.
+            pay(ledger, client).whenCompleteAsync((done, failure) -> keepPaying(ledger, client, sender), sender);
+        } else {
+            clientsRunning.decrementAndGet();
+        }
+    }
+
+    /** Does something on each ledger of a range, on a few at a time, and returns their number. */
+    private static int forEach(int from, int to, IntFunction<CompletableFuture<?>> action) {
+        for (int first = from; first < to; first += LEDGERS_AT_ONCE) {
+            List<CompletableFuture<?>> started = IntStream.range(first, Math.min(to, first + LEDGERS_AT_ONCE))
+                    .mapToObj(action)
+                    .toList();
+            started.forEach(
+                    future -> future.copy().orTimeout(2, TimeUnit.MINUTES).join());
+        }
+        return to - from;
+    }
+
+    private static String list(int from, int to, IntFunction<?> value) {
+        return IntStream.range(from, to).mapToObj(value).map(Object::toString).collect(Collectors.joining(" "));
+    }
+}

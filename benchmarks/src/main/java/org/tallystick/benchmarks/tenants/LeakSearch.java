@@ -1,0 +1,201 @@
+package org.tallystick.benchmarks.tenants;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.tallystick.api.LedgerHost;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.node.NodeFactory;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.spi.transport.Network;
+import org.tallystick.spi.transport.NetworkContext;
+import org.tallystick.spi.transport.NetworkListener;
+import org.tallystick.spi.transport.Topic;
+
+/**
+ * Looks for what one tenant gives away: to an outsider that is a peer and a reader of the first ledger and knows all chain ids, and
+ * into the files of another tenant. Each search must also find what it is meant to find, or it fails.
+ */
+final class LeakSearch {
+    /** The key of the outsider's node and of its account. */
+    static final PrivateKey OUTSIDER = Books.key("outsider");
+
+    private static final int OWN_LEDGER = 0;
+    private static final int NO_LEDGER = 9_999;
+    private static final int LEDGERS_TRIED = 5;
+    private static final Hash NO_CHAIN = Sha256.hash(Bytes.utf8("no such chain"));
+    private static final List<String> PATHS =
+            List.of("/", "/health", "/metrics", "/v1/status", "/v1/genesis", "/v1/blocks/1", "/v1/openapi.json");
+
+    private final Fleet fleet;
+    private final List<Hash> chains;
+    private final List<String> leaks = new ArrayList<>();
+
+    private LeakSearch(Fleet fleet, List<Hash> chains) {
+        this.fleet = fleet;
+        this.chains = chains;
+    }
+
+    /** Returns a sentence for each leak. The hosts must be idle. */
+    static List<String> run(Fleet fleet, List<Hash> chains) throws IOException, InterruptedException {
+        LeakSearch search = new LeakSearch(fleet, chains);
+        search.asReader();
+        search.asPeer();
+        search.inFiles();
+        return search.leaks;
+    }
+
+    private int lastTried() {
+        return Math.min(LEDGERS_TRIED, chains.size() - 1);
+    }
+
+    private void asReader() throws IOException, InterruptedException {
+        TenantReader reader = new TenantReader(fleet.httpPort(0));
+        Optional<String> own = reader.token(chains.get(OWN_LEDGER), OUTSIDER);
+        require(reader.get(OWN_LEDGER, "/v1/status", own).status() == 200, "the outsider cannot read its own ledger");
+        for (int ledger = 1; ledger <= lastTried(); ledger++) {
+            for (Optional<String> token :
+                    List.of(Optional.<String>empty(), own, reader.token(chains.get(ledger), OUTSIDER))) {
+                for (String path : PATHS) {
+                    TenantReader.Seen existing = reader.get(ledger, path, token);
+                    TenantReader.Seen absent = reader.get(NO_LEDGER, path, token);
+                    if (!existing.equals(absent)) {
+                        leaks.add(path + " answers " + existing + " for a ledger, and " + absent + " for none");
+                    }
+                }
+            }
+        }
+    }
+
+    private void asPeer() throws InterruptedException {
+        require(dial(chains.get(OWN_LEDGER)).startsWith(Listener.HEARD), "the outsider cannot join its own ledger");
+        String absent = dial(NO_CHAIN);
+        for (int ledger = 1; ledger <= lastTried(); ledger++) {
+            String existing = dial(chains.get(ledger));
+            if (!existing.equals(absent)) {
+                leaks.add("a peer sees " + existing + " of a ledger, and " + absent + " of none");
+            }
+        }
+    }
+
+    /** What a node learns in some seconds when it asks the first host for a chain. */
+    private String dial(Hash chain) throws InterruptedException {
+        URI address = URI.create("tcp://" + fleet.peerAddress(0));
+        NettyTransport transport = NettyTransport.listen("127.0.0.1", 0)
+                .bootstrap(List.of(new InetSocketAddress(address.getHost(), address.getPort())));
+        Listener listener = new Listener();
+        try (LedgerHost threads = LedgerHost.create();
+                NodeRuntime runtime = threads.newRuntime("outsider");
+                Network network = transport.open(
+                        new NetworkContext(chain, NodeFactory.PROTOCOL_VERSION, OUTSIDER, node -> true, runtime),
+                        listener)) {
+            int patience = chain.equals(chains.get(OWN_LEDGER)) ? 30 : 2;
+            return listener.heard.await(patience, TimeUnit.SECONDS)
+                    ? Listener.HEARD
+                    : network.attempts().toString();
+        }
+    }
+
+    /** Notes whether anything at all has come from a peer. */
+    private static final class Listener implements NetworkListener {
+        static final String HEARD = "a peer";
+
+        final CountDownLatch heard = new CountDownLatch(1);
+
+        @Override
+        public void onConnected(NodeId peer) {
+            heard.countDown();
+        }
+
+        @Override
+        public void onDisconnected(NodeId peer, String reason) {
+            heard.countDown();
+        }
+
+        @Override
+        public void onMessage(NodeId from, MessageKind kind, byte[] payload) {
+            heard.countDown();
+        }
+
+        @Override
+        public boolean wants(Topic topic, Hash id) {
+            heard.countDown();
+            return false;
+        }
+
+        @Override
+        public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
+            heard.countDown();
+        }
+    }
+
+    /** Each tenant of the last host must have its own marker in its files, and no other. */
+    private void inFiles() throws IOException {
+        Map<Long, Integer> ledgersByMarker = new HashMap<>();
+        for (int ledger = 0; ledger < chains.size(); ledger++) {
+            ledgersByMarker.put(ByteBuffer.wrap(Books.marker(ledger).toArray()).getLong(), ledger);
+        }
+        for (int ledger = 0; ledger < chains.size(); ledger++) {
+            Path directory = fleet.directory(Books.HOSTS - 1).resolve("tenants").resolve(Books.ledgerName(ledger));
+            Set<Integer> found = markersIn(directory, ledgersByMarker);
+            require(found.remove(ledger), "the files in " + directory + " lack their own marker");
+            if (!found.isEmpty()) {
+                leaks.add("the files of ledger " + ledger + " have transfers of the ledgers " + found);
+            }
+        }
+    }
+
+    private static Set<Integer> markersIn(Path directory, Map<Long, Integer> ledgersByMarker) throws IOException {
+        BitSet likely = new BitSet(); // by the last two bytes, which spares nearly all look-ups
+        ledgersByMarker.keySet().forEach(marker -> likely.set((int) (marker & 0xFFFF)));
+        Set<Integer> found = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                long window = 0;
+                for (byte next : readUnlessDeleted(file)) {
+                    window = (window << Byte.SIZE) | Byte.toUnsignedLong(next);
+                    if (likely.get((int) (window & 0xFFFF)) && ledgersByMarker.containsKey(window)) {
+                        found.add(ledgersByMarker.get(window));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /** A compaction may replace a file at any time. */
+    private static byte[] readUnlessDeleted(Path file) throws IOException {
+        try {
+            return Files.readAllBytes(file);
+        } catch (NoSuchFileException replaced) {
+            return new byte[0];
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException("the search for leaks proves nothing: " + otherwise);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package org.tallystick.benchmarks.tenants;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.Output;
+import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs the {@link TenantsScenario}, and compares its figures with the goals. */
+@Command(
+        name = "tenants",
+        sortOptions = false,
+        showDefaultValues = true,
+        description = {
+            "Runs hundreds of ledgers on four hosts, with a hostile tenant, a crash and a move.",
+            "Each host is a process, and a validator of every ledger. Each ledger has a gateway, and no lists in SQL. It needs"
+                    + " Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if the run cannot be finished."
+        })
+public final class TenantsCommand implements Callable<Integer> {
+    private static final int MAX_LEDGERS = 5_000;
+
+    /** The range in which a figure must lie. */
+    private record Goal(String figure, double min, double max) {
+        boolean isMetBy(Map<String, Object> figures) {
+            double value = ((Number) figures.get(figure)).doubleValue();
+            return value >= min && value <= max;
+        }
+    }
+
+    private static final List<Goal> GOALS = List.of(
+            new Goal("idle_mb_per_ledger", 0, 3),
+            new Goal("idle_threads_per_ledger", 0, 0),
+            new Goal("restart_s", 0, 30),
+            new Goal("neighbour_ratio", 0.9, Double.POSITIVE_INFINITY),
+            new Goal("leaks", 0, 0),
+            new Goal("lost", 0, 0));
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--ledgers", paramLabel = "N", defaultValue = "342", description = "Ledgers on each host.")
+    private int ledgers;
+
+    @Option(names = "--busy", paramLabel = "N", defaultValue = "20", description = "Those with eight clients each.")
+    private int busy;
+
+    @Option(names = "--phase", paramLabel = "TIME", defaultValue = "6s", description = "Time for each measured rate.")
+    private Duration phase;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "Rounds of four phases with a flood and without.")
+    private int rounds;
+
+    @Option(
+            names = "--idle",
+            paramLabel = "TIME",
+            defaultValue = "15s",
+            description = "Idle time before memory and threads are read.")
+    private Duration idle;
+
+    @Option(
+            names = "--flags",
+            paramLabel = "FLAGS",
+            defaultValue = "-Xms64m -Xmx1g -Xmn32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+            description = "Flags of the hosts' JVMs.")
+    private String flags;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
+    private Path json;
+
+    private TenantsCommand() {}
+
+    @Override
+    public Integer call() throws Exception {
+        if (busy < 2 || ledgers <= busy || ledgers > MAX_LEDGERS || rounds < 1 || phase.isZero()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--busy must be at least 2, --ledgers above that and at most " + MAX_LEDGERS
+                            + ", and --rounds and --phase above 0");
+        }
+        Path root = Files.createTempDirectory("tallystick-tenants-");
+        Output.say("The hosts' files and logs are in %s", root);
+        Map<String, Object> figures;
+        try (Fleet fleet = new Fleet(root, List.of(flags.strip().split("\\s+")))) {
+            figures = new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, rounds, idle), root)
+                    .run();
+        }
+        TemporaryDirectory.delete(root);
+
+        figures.put("flags", flags);
+        figures.forEach((name, value) -> Output.say("  %-26s %s", name, value));
+        if (json != null) {
+            Json.write(json, figures);
+        }
+        List<String> missed = GOALS.stream()
+                .filter(goal -> !goal.isMetBy(figures))
+                .map(Goal::figure)
+                .toList();
+        Output.say("%s", missed.isEmpty() ? "PASSED" : "FAILED: " + String.join(", ", missed));
+        return ExitStatus.of(missed.isEmpty());
+    }
+}
