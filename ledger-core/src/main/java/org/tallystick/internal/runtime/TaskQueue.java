@@ -304,9 +304,9 @@ final class TaskQueue implements Executor {
         return !tasks.isEmpty() || seats.stream().anyMatch(seat -> seat.task != null);
     }
 
-    /** Whether tasks wait because the host has no thread for this tenant. */
+    /** Whether tasks wait because the host has no thread for this tenant, or could not start one. */
     synchronized boolean isStarved() {
-        return onTheirWay > 0 && holding.isWanted();
+        return onTheirWay > 0 ? holding.isWanted() : takers == 0 && !tasks.isEmpty();
     }
 
     /** Takes no further tasks, and runs those that it has without a rest. */

@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -116,6 +118,28 @@ class CallbackThreadsTest {
     }
 
     @Test
+    void onASharedHostTasksThatComputeGetNoMoreThreadsThanProcessors() {
+        AtomicLong threadTime = new AtomicLong();
+        try (HostBudget shared =
+                        new HostBudget("shared", 2, 2_048, 0, () -> 0, thread -> threadTime.addAndGet(1_000_000));
+                Tenant computing = shared.newTenant()) {
+            Executor queries =
+                    computing.serviceRuntime("computing", Duration.ZERO).callbacks("queries");
+            IntStream.range(0, 10).forEach(number -> queries.execute(() -> compute(number)));
+            await().during(Duration.ofMillis(150)).until(() -> begun.size() == 2);
+            released.countDown();
+            await().until(() -> begun.size() == 10);
+        }
+    }
+
+    private void compute(int number) {
+        begun.add(number);
+        while (released.getCount() > 0) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
     void closeHasAllBeginAndWaitsForNoneThatBlocks() {
         IntStream.range(0, MAX_SIZE - 1).forEach(this::blocking);
         quick(MAX_SIZE - 1, 1_000);
@@ -158,8 +182,9 @@ class CallbackThreadsTest {
         for (int round = 0; round < 200; round++) {
             SystemRuntime own = new SystemRuntime("closed-at-once", (thread, thrown) -> {});
             AtomicReference<Thread> ran = new AtomicReference<>();
-            own.callbacks("callbacks").execute(() -> ran.set(Thread.currentThread()));
-            while (ran.get() == null) {
+            CallbackThreads executor = (CallbackThreads) own.callbacks("callbacks");
+            executor.execute(() -> ran.set(Thread.currentThread()));
+            while (executor.queue().isInUse()) {
                 Thread.onSpinWait();
             }
             own.close();
