@@ -5,9 +5,13 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A sum of bytes that the ledgers of a port share. A single share may hold all of it. Among several, none holds more than is
- * still free, so that shares which take all they can leave as much as each of them has. For any thread.
+ * still free, so that shares which take all they can leave as much as each of them has. For any thread; threads
+ * that take at the same moment may together exceed the allowance by what they take.
  */
 final class ByteBudget {
+    /** What a closed share holds: so far below zero that no late call brings it near. */
+    private static final long CLOSED = Long.MIN_VALUE / 2;
+
     private final long limit;
     private final AtomicLong used = new AtomicLong();
     private final AtomicInteger shares = new AtomicInteger();
@@ -22,10 +26,13 @@ final class ByteBudget {
         return new Share();
     }
 
+    private static boolean isOpen(long held) {
+        return held > CLOSED / 2;
+    }
+
     /** The bytes of one holder. */
     final class Share {
-        private long held;
-        private boolean closed;
+        private final AtomicLong held = new AtomicLong();
 
         private Share() {}
 
@@ -46,35 +53,36 @@ final class ByteBudget {
         }
 
         /** Whether a number of bytes could be taken now. */
-        synchronized boolean hasRoom(long bytes) {
-            return held + bytes <= allowance();
+        boolean hasRoom(long bytes) {
+            return held.get() + bytes <= allowance();
         }
 
-        private synchronized boolean tryTake(long bytes, long upTo) {
-            if (closed || held + bytes > upTo) {
-                return false;
-            }
-            force(bytes);
-            return true;
+        private boolean tryTake(long bytes, long upTo) {
+            return held.get() + bytes <= upTo && add(bytes);
         }
 
         /** Takes a number of bytes regardless of the allowance, for data that has arrived. */
-        synchronized void force(long bytes) {
-            if (!closed) {
-                held += bytes;
-                used.addAndGet(bytes);
-            }
+        void force(long bytes) {
+            add(bytes);
         }
 
         void giveBack(long bytes) {
-            force(-bytes);
+            add(-bytes);
+        }
+
+        private boolean add(long bytes) {
+            boolean open = isOpen(held.addAndGet(bytes));
+            if (open) {
+                used.addAndGet(bytes);
+            }
+            return open;
         }
 
         /** Gives everything back and takes nothing more. Idempotent. */
-        synchronized void close() {
-            if (!closed) {
-                giveBack(held);
-                closed = true;
+        void close() {
+            long last = held.getAndSet(CLOSED);
+            if (isOpen(last)) {
+                used.addAndGet(-last);
                 shares.decrementAndGet();
             }
         }

@@ -129,6 +129,9 @@ final class PeerSearch {
         if (stopped) {
             return;
         }
+        if (wasUp && ending.byUs() && ending.code() == DisconnectReason.NOT_ADMITTED) {
+            forgetAddressesOf(channel.peer());
+        }
         boolean hasLasted =
                 wasUp && io.now() - channel.upSince() > dialer.waits().slow().toNanos();
         for (AddressBook.Entry entry : entriesOf(channel)) {
@@ -145,6 +148,14 @@ final class PeerSearch {
         if (wasUp) {
             io.execute(this::pursueAll); // there is room for one more, unless another takes its place now
         }
+    }
+
+    /** Further offers would tell a former member that the ledger is still here. */
+    private void forgetAddressesOf(NodeId node) {
+        book.all().stream()
+                .filter(entry -> !entry.isGiven() && node.equals(entry.node))
+                .toList()
+                .forEach(book::forget);
     }
 
     /** Two processes with one key would replace each other without pause. */

@@ -1,13 +1,17 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +101,24 @@ class LedgerPrivacyTest extends SharedPortTestBase {
         peerOf(common, 7, 4_712);
         Wire.Peers told = Wire.Peers.parseFrom(spy.expect(FrameType.PEERS).body());
         assertThat(told.getAddressesList()).extracting(Wire.Address::getPort).containsExactly(4_712);
+    }
+
+    @Test
+    void aFormerMemberIsNotLookedForAtTheAddressThatItGave() throws Exception {
+        AtomicBoolean admitted = new AtomicBoolean(true);
+        PeerPort patient = closing(timed(t -> t.withRetry(Duration.ofMillis(10), Duration.ofMillis(10), Duration.ofHours(1))).openPort());
+        TestNode node = join(patient, SECRET, 1, id -> admitted.get() || !id.equals(idOf(SPY)));
+        ServerSocket formerMember = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
+        ServerSocket member = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
+        RawPeer spy = peerOf(node, SPY, formerMember.getLocalPort());
+        RawPeer partner = peerOf(node, PARTNER, member.getLocalPort());
+
+        admitted.set(false);
+        assertThat(spy.readGoodbye()).isEqualTo(DisconnectReason.NOT_ADMITTED);
+        partner.close();
+        member.accept().close();
+        formerMember.setSoTimeout(1);
+        assertThatThrownBy(formerMember::accept).isInstanceOf(SocketTimeoutException.class);
     }
 
     @Test
