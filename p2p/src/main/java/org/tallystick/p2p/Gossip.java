@@ -14,8 +14,8 @@ import org.tallystick.spi.transport.Topic;
  * until the ledger has been idle for a while. I/O thread only.
  */
 final class Gossip {
-    /** The slow rounds of the port without any gossip, after which all is forgotten. */
-    private static final int IDLE_ROUNDS = 6;
+    /** The time without any gossip after which all is forgotten. */
+    private static final Duration IDLE = Duration.ofMinutes(1);
 
     private final IoThread io;
     private final PortParts port;
@@ -25,7 +25,8 @@ final class Gossip {
     private final Map<Topic, GossipTopic> topics = new EnumMap<>(Topic.class);
     private boolean flushPlanned;
     private long lastFlush;
-    private int idleRounds;
+    private boolean usedLately;
+    private long idleSince;
 
     Gossip(IoThread io, PortParts port, PeerTable peers, SafeListener listener) {
         this.io = io;
@@ -37,7 +38,7 @@ final class Gossip {
     }
 
     private GossipTopic use(Topic topic) {
-        idleRounds = 0;
+        usedLately = true;
         GossipTopic used = topics.get(topic);
         if (used == null) {
             used = new GossipTopic(topic, boundsOf(topic), io, port, peers, listener);
@@ -56,9 +57,13 @@ final class Gossip {
         };
     }
 
-    /** Counts a slow round of the port. */
+    /** For the slow rounds of the port, which spare each item a look at the clock. */
     void dropIfIdle() {
-        if (++idleRounds > IDLE_ROUNDS && topics.values().stream().allMatch(GossipTopic::isSettled)) {
+        if (usedLately) {
+            usedLately = false;
+            idleSince = io.now();
+        } else if (io.now() - idleSince > IDLE.toNanos()
+                && topics.values().stream().allMatch(GossipTopic::isSettled)) {
             drop();
         }
     }

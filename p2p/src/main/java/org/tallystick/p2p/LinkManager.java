@@ -134,7 +134,7 @@ final class LinkManager implements LinkEvents {
     private boolean isDuplicate(PeerLink link) {
         PeerLink other = links.get(link.port());
         return other != null
-                && io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 3 / 2;
+                && io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 2;
     }
 
     /** The two sides agree that this link counts; it takes the place of another between them. */

@@ -2,13 +2,17 @@ package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.testkit.net.TestNode;
 
@@ -143,6 +147,35 @@ class GossipTest extends TransportTestBase {
             frame = peer.read();
         }
         assertThat(asked).isEqualTo(8_192);
+    }
+
+    @Test
+    void anIdleLedgerDropsWhatItHasKept() throws Exception {
+        TestNode idle = startWith(
+                5, transport(), runtime -> new NetworkContext(CHAIN, 1, key(5), id -> true, hurried(runtime)));
+        RawPeer peer = peerOf(idle, 6);
+        idle.network().publish(Topic.TRANSACTIONS, item(2), CONTENT);
+        announced(peer);
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(700))
+                .atMost(Duration.ofSeconds(40))
+                .until(() -> {
+                    request(peer, item(2)); // which ends the idleness, hence the long interval
+                    return peer.expectAny(FrameType.TRANSACTION, FrameType.MISSING)
+                                    .type()
+                            == FrameType.MISSING;
+                });
+    }
+
+    /** A runtime in which a minute takes 60 ms. */
+    private static NodeRuntime hurried(NodeRuntime runtime) {
+        long start = runtime.nanoTime();
+        return (NodeRuntime) Proxy.newProxyInstance(
+                NodeRuntime.class.getClassLoader(),
+                new Class<?>[] {NodeRuntime.class},
+                (proxy, method, arguments) -> method.getName().equals("nanoTime")
+                        ? Long.valueOf(1_000 * (runtime.nanoTime() - start))
+                        : method.invoke(runtime, arguments));
     }
 
     private static void announce(RawPeer peer, Hash... ids) throws Exception {

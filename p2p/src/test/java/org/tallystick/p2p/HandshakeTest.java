@@ -52,7 +52,7 @@ class HandshakeTest extends TransportTestBase {
     @Test
     void aNodeThatIsNotAdmittedIsNamedToTheOperatorAndLetInOnceItIs() {
         AtomicBoolean admitted = new AtomicBoolean();
-        TestNode node1 = start(1, CHAIN, 1, id -> admitted.get(), transport());
+        TestNode node1 = start(1, CHAIN, 1, id -> admitted.get(), timed(HandshakeTest::withQuickRounds));
         TestNode node2 = start(2, transport(node1));
         await("the reason", () -> rejected(node1, true, DisconnectReason.NOT_ADMITTED));
         assertThat(rejections(node1).get(0).text()).contains(node2.id().toString());
@@ -66,7 +66,7 @@ class HandshakeTest extends TransportTestBase {
     void aNodeThatWasBehindSoonDialsThePeerItRejected() {
         AtomicInteger asked = new AtomicInteger();
         Duration brief = Duration.ofMillis(10);
-        TestNode node1 = start(1, transport());
+        TestNode node1 = start(1, timed(HandshakeTest::withQuickRounds));
         TestNode behind = start(
                 2,
                 CHAIN,
@@ -158,7 +158,7 @@ class HandshakeTest extends TransportTestBase {
 
     @Test
     void aLinkWithoutAChannelEnds() throws Exception {
-        TestNode node = start(1, timed(t -> t.withHandshake(Duration.ofSeconds(1), Duration.ofSeconds(2))));
+        TestNode node = start(1, timed(t -> t.withHandshake(Duration.ofSeconds(1), Duration.ofSeconds(5))));
         RawPeer peer = connect(node).link().offer(OTHER_CHAIN, key(2));
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.UNUSED);
     }
@@ -195,7 +195,7 @@ class HandshakeTest extends TransportTestBase {
 
     @Test
     void aBannedPeerStaysOutUntilTheBanEnds() {
-        TestNode node1 = start(1, timed(t -> t.withBan(Duration.ofSeconds(3))));
+        TestNode node1 = start(1, timed(t -> withQuickRounds(t).withBan(Duration.ofSeconds(3))));
         TestNode node2 = start(2, transport(node1));
         awaitConnected(node1, node2);
         for (int i = 0; i < 10; i++) {
@@ -211,6 +211,11 @@ class HandshakeTest extends TransportTestBase {
                 .contains("BANNED")
                 .contains("nonsense");
         await("it is let in again", () -> node2.listener().connected().size() == 2);
+    }
+
+    /** Standing offers are looked at every 100 ms. */
+    private static TransportTimings withQuickRounds(TransportTimings timings) {
+        return timings.withWriteStall(Duration.ofMillis(400));
     }
 
     private static boolean knowsWhy(TestNode node, DisconnectReason code) {

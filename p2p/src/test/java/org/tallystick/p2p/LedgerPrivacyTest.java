@@ -106,7 +106,9 @@ class LedgerPrivacyTest extends SharedPortTestBase {
     @Test
     void aFormerMemberIsNotLookedForAtTheAddressThatItGave() throws Exception {
         AtomicBoolean admitted = new AtomicBoolean(true);
-        PeerPort patient = closing(timed(t -> t.withRetry(Duration.ofMillis(10), Duration.ofMillis(10), Duration.ofHours(1))).openPort());
+        PeerPort patient =
+                closing(timed(t -> t.withRetry(Duration.ofMillis(10), Duration.ofMillis(10), Duration.ofHours(1)))
+                        .openPort());
         TestNode node = join(patient, SECRET, 1, id -> admitted.get() || !id.equals(idOf(SPY)));
         ServerSocket formerMember = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
         ServerSocket member = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
