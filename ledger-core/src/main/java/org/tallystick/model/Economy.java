@@ -115,10 +115,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
                 throw new IllegalArgumentException("each validator needs a founder, and a power that follows from its"
                         + " stake: " + powers() + ", not " + first.validators().powers());
             }
-            if (!terms.allows(first.parameters())) {
-                throw new IllegalArgumentException("with these staking terms heartbeat_ms is from 1 to "
-                        + terms.maxHeartbeat().toMillis() + ", and max_resource_limit at least 1000000");
-            }
+            terms.requireFits(first);
         }
     }
 

@@ -88,4 +88,19 @@ public record StakingTerms(
                 && parameters.heartbeatMs() <= maxHeartbeat().toMillis()
                 && parameters.maxResourceLimit() >= MIN_RESOURCE_LIMIT;
     }
+
+    /**
+     * Rejects a configuration that a genesis or a recovery cannot give a ledger with stake.
+     *
+     * @throws IllegalArgumentException with what would be right
+     */
+    public void requireFits(LedgerConfig config) {
+        if (config.validators().size() > maxValidators) {
+            throw new IllegalArgumentException("the staking terms allow at most " + maxValidators + " validators");
+        }
+        if (!allows(config.parameters())) {
+            throw new IllegalArgumentException("with these staking terms heartbeat_ms is from 1 to "
+                    + maxHeartbeat().toMillis() + ", and max_resource_limit at least " + MIN_RESOURCE_LIMIT);
+        }
+    }
 }

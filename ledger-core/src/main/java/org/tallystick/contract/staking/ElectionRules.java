@@ -2,6 +2,7 @@ package org.tallystick.contract.staking;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
@@ -26,17 +27,23 @@ import org.tallystick.model.ValidatorSet;
 /** What a closed round means for the validators: absence is counted, and an election may begin an epoch. */
 record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
 
+    /** The worst that a round has found, in ascending order. */
+    enum Absence {
+        NONE,
+        MISSED,
+        SUSPENDED
+    }
+
     /** Counts a miss for each validator and called candidate that did not sign, and suspends those with too many. */
-    void countAbsence(Round round, SystemContext context) {
+    Absence countAbsence(Round round, SystemContext context) {
         List<PublicKey> validators = context.config().validators().validators().stream()
                 .map(Validator::key)
                 .toList();
-        boolean validatorMissed = countAbsence(validators, round, context);
-        boolean candidateMissed = countAbsence(round.called(), round, context);
-        tables.hadAbsentees().set(context, validatorMissed || candidateMissed);
+        return Collections.max(
+                List.of(countAbsence(validators, round, context), countAbsence(round.called(), round, context)));
     }
 
-    private boolean countAbsence(List<PublicKey> expected, Round round, CallContext context) {
+    private Absence countAbsence(List<PublicKey> expected, Round round, CallContext context) {
         int maxMissed = tables.terms(context).maxMissedRounds();
         List<AccountId> suspended = new ArrayList<>();
         boolean anyMissed = false;
@@ -59,8 +66,9 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
         }
         if (!suspended.isEmpty()) {
             context.emit(new Suspended(suspended));
+            return Absence.SUSPENDED;
         }
-        return anyMissed;
+        return anyMissed ? Absence.MISSED : Absence.NONE;
     }
 
     /** From when an election may end the latest era; it must have begun. */

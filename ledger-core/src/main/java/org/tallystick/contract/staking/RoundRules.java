@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
@@ -47,11 +48,24 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         if (isOpen(round, inForce)) {
             return round.closesAt().filter(time -> !now.isBefore(time)).map(time -> new CloseRound(round.number()));
         }
-        boolean hasWork = round.epoch() != inForce.epoch()
-                || fees.compareTo(tables.leftOver().get(state).orElse(Amount.ZERO)) > 0
-                || tables.hadAbsentees().get(state).orElse(false)
-                || isElectionNear(state, now);
+        boolean hasWork = round.epoch() != inForce.epoch() || isNeededAtOnce(state, fees) || isElectionNear(state, now);
         return hasWork ? Optional.of(new OpenRound(round.number() + 1)) : Optional.empty();
+    }
+
+    private boolean hasNewFees(StateReader state, Amount fees) {
+        return fees.compareTo(tables.leftOver().get(state).orElse(Amount.ZERO)) > 0;
+    }
+
+    private boolean isNeededAtOnce(StateReader state, Amount fees) {
+        return hasNewFees(state, fees) || tables.roundsToFollow().get(state).orElse(0) > 0;
+    }
+
+    /** Whether no round is open or to come, unless governors begin an epoch. */
+    boolean isSettled(StateReader state, Amount fees) {
+        return latest(state).closed()
+                && !isNeededAtOnce(state, fees)
+                && !tables.electionWanted().get(state).orElse(false)
+                && eras.latest(state).value().began().isPresent();
     }
 
     private boolean isElectionNear(StateReader state, Instant now) {
@@ -141,9 +155,25 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                                 List.of(),
                                 round.closesAt(),
                                 true));
+        boolean wasUsed = hasNewFees(context, context.tokenBalance(FeesContract.ACCOUNT));
         shareFees(round, context);
-        elections.countAbsence(round, context);
+        planRounds(elections.countAbsence(round, context), wasUsed, context);
         elections.elect(round, context);
+    }
+
+    /**
+     * After a miss, rounds follow until the absent one has signed or is suspended. Without new fees they are counted down,
+     * or two candidates that miss in turns could keep an unused ledger busy.
+     */
+    private void planRounds(ElectionRules.Absence absence, boolean wasUsed, CallContext context) {
+        int planned = tables.roundsToFollow().get(context).orElse(0);
+        int all = tables.terms(context).maxMissedRounds();
+        int toFollow = switch (absence) {
+            case NONE -> 0;
+            case MISSED -> wasUsed || planned == 0 ? all : planned - 1;
+            case SUSPENDED -> all;
+        };
+        tables.roundsToFollow().set(context, toFollow);
     }
 
     /** Divides the fees by power. A part that is not earned is burned, so that none gains by keeping another from signing. */

@@ -66,7 +66,7 @@ public final class StakingContract extends StakingRecords {
             value("round", Round.class),
             value("leftOver", Amount.class),
             value("burned", Amount.class),
-            value("hadAbsentees", Boolean.class),
+            value("roundsToFollow", Integer.class),
             value("electionWanted", Boolean.class),
             value("stakeLeft", Boolean.class));
     private final EraBook eras = new EraBook(tables);
@@ -101,11 +101,15 @@ public final class StakingContract extends StakingRecords {
         act(Attest.class, (call, context) -> rounds.attest(call, (SystemContext) context));
         act(CloseRound.class, (call, context) -> rounds.close(call, (SystemContext) context));
         act(Report.class, (call, context) -> offences.report(call, (SystemContext) context));
-        StakingViews views = new StakingViews(tables, roll, eras, rewards, stakes);
+        StakingViews views = new StakingViews(tables, roll, eras, rewards, stakes, rounds);
         query(CurrentTerms.class, (query, state) -> tables.terms(state));
         query(Overview.class, (query, state) -> views.summary(state));
         query(CandidateOf.class, (query, state) -> views.profile(state, query.operator()));
         query(StakesOf.class, (query, state) -> views.stakesOf(state, query.account()));
+    }
+
+    StakingTables tables() {
+        return tables;
     }
 
     /** Writes the first state: the validators of a genesis with stake as candidates. The tokens are booked elsewhere. */

@@ -108,6 +108,7 @@ final class StakingLabels {
             closed = gesloten
             closeRound = ronde sluiten
             closesAt = sluit op
+            collected = te verdelen
             commission = commissie
             commissionPercent = commissie in procenten
             delegations = delegaties
@@ -122,7 +123,6 @@ final class StakingLabels {
             eras = perioden
             evidence = bewijs
             exits = vertrekkende inzet
-            hadAbsentees = had afwezigen
             key = sleutel
             keys = sleutels
             keySignature = handtekening van de stemsleutel
@@ -158,8 +158,10 @@ final class StakingLabels {
             rewards = beloning
             round = ronde
             roundClosed = ronde gesloten
+            roundsToFollow = nog te houden ronden
             seated = met stemgewicht
             seats = zetels
+            settled = afgerond
             shares = aandelen
             signed = ondertekend
             signers = ondertekenaars
@@ -169,8 +171,11 @@ final class StakingLabels {
             stake = inzet
             stakeLeft = inzet vertrokken
             standing = status
+            supply = in omloop
             suspended = geschorst
+            symbol = symbool
             terms = voorwaarden
+            token = munt
             tokens = munten
             unbond = inzet terugtrekken
             unbonded = teruggetrokken

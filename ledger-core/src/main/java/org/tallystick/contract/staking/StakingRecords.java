@@ -154,10 +154,19 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
      * The state of the staking.
      *
      * @param round the number of the latest round
-     * @param burned all that was ever burned: stake, and the fees of validators that did not sign
+     * @param settled whether no round is open, and none will be until a further call is paid for
      * @param candidates the validators first, then the largest candidates, then others
      */
-    public record Summary(StakingTerms terms, long round, Amount burned, List<Profile> candidates) {}
+    public record Summary(
+            StakingTerms terms, TokenFigures token, long round, boolean settled, List<Profile> candidates) {}
+
+    /**
+     * The ledger's token. Its supply and what was burned add up to the supply of the genesis.
+     *
+     * @param collected the fees that the next round will share
+     * @param burned stake, and the fees of validators that did not sign
+     */
+    public record TokenFigures(@MaxBytes(32) String symbol, Amount supply, Amount collected, Amount burned) {}
 
     /**
      * A candidate.

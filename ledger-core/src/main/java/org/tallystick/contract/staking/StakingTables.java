@@ -29,7 +29,7 @@ import org.tallystick.model.StakingTerms;
  * @param ranks the candidates that can be elected
  * @param offences what each has burned
  * @param leftOver the fees that the last round could not divide
- * @param hadAbsentees whether the last round counted a miss, so that another must follow
+ * @param roundsToFollow how many rounds are still held without fees, to see whether absent candidates return
  * @param electionWanted whether an election may give other validators or powers
  * @param stakeLeft whether unbonding stake waits for the end of the latest era
  */
@@ -49,7 +49,7 @@ record StakingTables(
         StateValue<Round> round,
         StateValue<Amount> leftOver,
         StateValue<Amount> burned,
-        StateValue<Boolean> hadAbsentees,
+        StateValue<Integer> roundsToFollow,
         StateValue<Boolean> electionWanted,
         StateValue<Boolean> stakeLeft) {
 

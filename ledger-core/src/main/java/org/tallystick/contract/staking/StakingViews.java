@@ -3,8 +3,10 @@ package org.tallystick.contract.staking;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.staking.StakingRecords.BondedStake;
 import org.tallystick.contract.staking.StakingRecords.Delegation;
 import org.tallystick.contract.staking.StakingRecords.Departure;
@@ -17,16 +19,25 @@ import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Seat;
 import org.tallystick.contract.staking.StakingRecords.Stakes;
 import org.tallystick.contract.staking.StakingRecords.Summary;
+import org.tallystick.contract.staking.StakingRecords.TokenFigures;
 import org.tallystick.contract.staking.StakingRecords.Unbonding;
 import org.tallystick.contract.staking.StakingRecords.UnbondingStake;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 /** Answers the queries of the contract {@code staking}. */
-record StakingViews(StakingTables tables, CandidateRoll roll, EraBook eras, RewardBook rewards, StakeRules stakes) {
+record StakingViews(
+        StakingTables tables,
+        CandidateRoll roll,
+        EraBook eras,
+        RewardBook rewards,
+        StakeRules stakes,
+        RoundRules rounds) {
     private static final int MAX_LISTED = 100;
 
-    Summary summary(StateReader state) {
+    Summary summary(StateReader state) throws ContractRevert {
         Era era = eras.latest(state).value();
         Stream<AccountId> seated = era.seats().stream()
                 .flatMap(seat -> roll.withKey(state, seat.validator().key()).stream())
@@ -38,11 +49,20 @@ record StakingViews(StakingTables tables, CandidateRoll roll, EraBook eras, Rewa
                 .distinct()
                 .flatMap(operator -> profile(state, era, operator).stream())
                 .toList();
-        return new Summary(
-                tables.terms(state),
-                tables.round().get(state).orElseThrow().number(),
-                tables.burned().get(state).orElse(Amount.ZERO),
-                profiles);
+        TokenFigures token = token(state);
+        long round = tables.round().get(state).orElseThrow().number();
+        return new Summary(tables.terms(state), token, round, rounds.isSettled(state, token.collected()), profiles);
+    }
+
+    private TokenFigures token(StateReader state) throws ContractRevert {
+        Hash asset = state.query(new FeesContract.CurrentTariff()).asset();
+        TokenContract.Asset issued =
+                state.query(new TokenContract.AssetOf(asset)).orElseThrow();
+        return new TokenFigures(
+                issued.symbol(),
+                issued.supply(),
+                state.query(new TokenContract.BalanceOf(asset, FeesContract.ACCOUNT)),
+                tables.burned().get(state).orElse(Amount.ZERO));
     }
 
     Optional<Profile> profile(StateReader state, AccountId operator) {

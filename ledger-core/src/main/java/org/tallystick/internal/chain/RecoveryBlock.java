@@ -83,6 +83,7 @@ public final class RecoveryBlock {
         }
         try {
             ConfigChanges.requireGovernable(statement.config());
+            genesis.staking().ifPresent(staking -> staking.terms().requireFits(statement.config()));
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }

@@ -9,6 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Bond;
 import org.tallystick.contract.staking.StakingRecords.CandidateOf;
@@ -20,6 +22,7 @@ import org.tallystick.contract.staking.StakingRecords.Standing;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.sim.Scenario;
@@ -95,6 +98,7 @@ class StakedClusterTest {
         long height = cluster.checks().head();
         cluster.run(30 * SECOND);
         assertThat(cluster.checks().head()).isEqualTo(height);
+        assertThat(caller.query(new Overview()).settled()).isTrue();
     }
 
     @Test
@@ -167,7 +171,28 @@ class StakedClusterTest {
             assertThat(profile(0).candidate().missedRounds()).isZero();
         }
 
-        assertThat(caller.query(new Overview()).burned()).isEqualTo(Amount.ZERO);
+        assertThat(caller.query(new Overview()).token().burned()).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
+    void afterARecoveryTheLostValidatorsAreSuspendedAndOneThatReturnsIsElected() {
+        start(0);
+        cluster.crash(2);
+        cluster.crash(3);
+        RecoveryCertificate recovery =
+                cluster.governors().recovery(1, validators().validators().subList(0, 2));
+        Hash id = recovery.statement().id(GenesisCodec.chainId(cluster.genesis()));
+        cluster.machine(0).asApplication(ledger -> ledger.governance().acceptRecovery(id));
+        cluster.machine(1).asApplication(ledger -> ledger.governance().recover(recovery));
+        await(() -> validators().epoch() == 1);
+        assertFallsIdle();
+        assertThat(profile(2).candidate().standing()).isEqualTo(Standing.SUSPENDED);
+
+        cluster.start(2);
+        cluster.machine(2).asApplication(ledger -> ledger.governance().acceptRecovery(id));
+        asOperator(2, new Resume());
+
+        await(() -> validators().powers().equals(List.of(1L, 1L, 1L)));
     }
 
     @Test

@@ -1,0 +1,116 @@
+package org.tallystick.contract.staking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.contract.staking.StakedChain.STAKE;
+import static org.tallystick.contract.staking.StakedChain.TERMS;
+
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.staking.StakingRecords.Attest;
+import org.tallystick.contract.staking.StakingRecords.CloseRound;
+import org.tallystick.contract.staking.StakingRecords.OpenRound;
+import org.tallystick.contract.staking.StakingRecords.Standing;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.StakingTerms;
+
+class RoundRulesTest {
+    private final StakedChain chain = new StakedChain();
+
+    private void open() {
+        chain.collect(STAKE);
+        chain.takeStep();
+    }
+
+    @Test
+    void noRoundOpensWithoutSomethingToSettle() {
+        assertThat(chain.asNode(0, new OpenRound(1))).isEqualTo("NotDue");
+
+        chain.collect(STAKE + 1);
+        chain.round();
+        chain.advance(TERMS.unbonding());
+
+        assertThat(chain.step()).isEmpty();
+        assertThat(chain.config().epoch()).isZero();
+    }
+
+    @Test
+    void validatorsThatMissInTurnsCannotKeepAnUnusedLedgerBusy() {
+        chain.collect(STAKE);
+
+        for (int i = 0; i <= TERMS.maxMissedRounds(); i++) {
+            chain.round(i % 2);
+        }
+
+        assertThat(chain.step()).isEmpty();
+    }
+
+    @Test
+    void aRoundStaysOpenForItsWholeTimeAfterAQuorumHasSigned() {
+        open();
+        chain.sign(0);
+        chain.sign(1);
+        chain.advance(TERMS.round().multipliedBy(100));
+        assertThat(chain.asNode(0, new CloseRound(1)))
+                .as("a stall makes none absent")
+                .isEqualTo("NotDue");
+
+        chain.sign(2);
+        chain.advance(TERMS.round().minusMillis(3));
+        assertThat(chain.asNode(0, new CloseRound(1))).isEqualTo("NotDue");
+        chain.sign(3);
+        assertThat(chain.asNode(0, new CloseRound(1))).isEqualTo("done");
+
+        assertThat(chain.profile(3).earned()).isEqualTo(Amount.of(STAKE / 4));
+        assertThat(chain.asNode(0, new CloseRound(1))).isEqualTo("NotDue");
+    }
+
+    @Test
+    void aKeySignsOnlyForItselfAndOnlyOnceTheBlockOfTheOpenRound() {
+        open();
+        Attest own = chain.attestation(0).orElseThrow();
+
+        assertThat(chain.asNode(1, own)).isEqualTo("NotDue");
+        assertThat(chain.offer(0, own)).as("not even the operator").isEqualTo("NotDue");
+        assertThat(chain.asNode(0, new Attest(own.key(), 1, Hash.ZERO))).isEqualTo("NotDue");
+        assertThat(chain.asNode(0, new Attest(own.key(), 2, own.block()))).isEqualTo("NotDue");
+        assertThat(chain.asNode(0, own)).isEqualTo("done");
+        assertThat(chain.asNode(0, own)).isEqualTo("NotDue");
+    }
+
+    @Test
+    void onlyTheLargestCandidatesAreCalledAndSilentOnesMakeRoom() {
+        StakedChain small = new StakedChain(TERMS.withSeats(1, TERMS.minStake()), STAKE);
+        small.register(1, 2 * STAKE);
+        small.register(2, 3 * STAKE);
+
+        small.takeStep();
+        assertThat(small.attestation(1)).isEmpty();
+        assertThat(small.attestation(2)).isPresent();
+        small.sign(0);
+        small.advance(TERMS.round());
+        small.takeStep();
+        small.settle(2);
+
+        assertThat(small.standing(2)).isEqualTo(Standing.SUSPENDED);
+        assertThat(small.powers()).containsOnlyKeys(1);
+    }
+
+    @Test
+    void theLargestRoundFitsAQuarterOfTheResourceLimit() {
+        int seats = StakingTerms.MAX_VALIDATORS;
+        StakedChain large = new StakedChain(
+                TERMS.withSeats(seats, TERMS.minStake()),
+                LongStream.range(0, seats).map(i -> STAKE + i).toArray());
+        IntStream.range(seats, 2 * seats).forEach(number -> large.register(number, STAKE));
+        Integer[] absent = IntStream.range(seats - seats / 4, 2 * seats).boxed().toArray(Integer[]::new);
+
+        for (int i = 0; i < TERMS.maxMissedRounds(); i++) {
+            large.round(absent);
+        }
+
+        assertThat(large.validators().size()).isEqualTo(75);
+        assertThat(large.receipt().resourcesUsed()).isLessThan(250_000);
+    }
+}

@@ -1,0 +1,58 @@
+package org.tallystick.contract.staking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.contract.staking.StakedChain.STAKE;
+import static org.tallystick.contract.staking.StakedChain.TERMS;
+import static org.tallystick.contract.staking.StakedChain.id;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.model.Genesis;
+
+class StakedGenesisTest {
+    private static final Instant TIME = Instant.parse("2027-01-01T00:00:00Z");
+
+    private final Genesis genesis =
+            StakedChain.genesis(TERMS, TIME, 2 * STAKE, 3 * STAKE).build();
+
+    @Test
+    void theBuilderDerivesWhatStakeNeeds() {
+        assertThat(genesis.validators().powers()).containsExactly(2L, 3L);
+        assertThat(genesis.openNetwork()).isTrue();
+        assertThat(genesis.parameters().heartbeatMs()).isEqualTo(600_000);
+        assertThat(genesis.trustingPeriod()).contains(Duration.ofMinutes(40));
+    }
+
+    @Test
+    void bothFormsKeepTheTermsAndFounders() throws MalformedException {
+        assertThat(GenesisCodec.decode(GenesisCodec.encode(genesis))).isEqualTo(genesis);
+        assertThat(GenesisJson.parse(GenesisJson.print(genesis))).isEqualTo(genesis);
+        assertThat(genesis.staking().orElseThrow().founders().get(1).operator()).isEqualTo(id(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "power": 2              | "power": 5              | follows from its stake
+            "heartbeat_ms": 600000  | "heartbeat_ms": 0       | heartbeat_ms is from 1 to 600000
+            "open_network": true    | "open_network": false   | open network
+            "min_stake": 1000       | "min_stake": 2000001    | founder's stake
+            "max_validators": 5     | "max_validators": 1     | number of founders
+            "round_ms": 10000       | "round_ms": 70000       | at least a round
+            "unbonding_ms": 3600000 | "unbonding_ms": 30060000 | 1 to 500 election intervals
+            "slash_percent": 10     | "slash_percent": 0      | 1 to 100 percent
+            """)
+    void aTextThatDoesNotFitIsRejectedWithTheRule(String right, String wrong, String rule) {
+        String text = GenesisJson.print(genesis).replace(right, wrong);
+
+        assertThatThrownBy(() -> GenesisJson.parse(text))
+                .isInstanceOf(MalformedException.class)
+                .hasMessageContaining(rule);
+    }
+}
