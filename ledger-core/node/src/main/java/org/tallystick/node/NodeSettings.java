@@ -273,13 +273,17 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The entry that makes this node a validator: with the key of {@link Setting#VALIDATOR_KEY}, or else that of its file. */
     public Validator validator(String name) {
+        return new Validator(name, votingKey().publicKey(), identity().nodeId());
+    }
+
+    /** Opens the key with which this node votes; see {@link #validator}. */
+    public Signer votingKey() {
         Identity identity = identity();
-        Signer voting = organisation()
+        return organisation()
                 .keys
                 .votingDevice()
                 .or(identity::validatorKey)
                 .orElseThrow(() -> wrong(Setting.VALIDATOR_KEY, path(Setting.KEYS) + " has no voting key"));
-        return new Validator(name, voting.publicKey(), identity.nodeId());
     }
 
     /** Opens the key of the organisation's account, which must exist: a key file's, or one in a device. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
@@ -28,6 +29,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -125,6 +127,9 @@ final class FoundingCommands {
         @CommandLine.Mixin
         private JarOptions jarOptions;
 
+        @CommandLine.Mixin
+        private EconomyOptions economyOptions;
+
         @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
         private boolean anyAccount;
 
@@ -140,8 +145,10 @@ final class FoundingCommands {
             Genesis.Builder builder = program.settings().foundingWithApplication(network, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
+            List<MemberCard> cards = new ArrayList<>();
             for (Path file : files) {
                 MemberCard card = MemberCard.read(file);
+                cards.add(card);
                 builder.validator(card.validator());
                 governors.add(card.governor());
             }
@@ -149,7 +156,9 @@ final class FoundingCommands {
             int majority = files.size() / 2 + 1;
             int deciding = Objects.requireNonNullElse(threshold, majority);
             int recovering = Math.max(deciding, majority);
-            if (!anyAccount) {
+            Optional<Economy> economy = economyOptions.of(cards);
+            economy.ifPresent(builder::economy);
+            if (!anyAccount && economy.isEmpty()) {
                 builder = builder.closedNetwork();
             }
             Genesis genesis = builder.parameters(withTimeZone(timeZone))
@@ -186,6 +195,7 @@ final class FoundingCommands {
                 .collect(Collectors.joining());
         return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
+                + genesis.economy().map(EconomyOptions::summary).orElse("")
                 + "Time zone:  " + genesis.parameters().timeZone() + "\n"
                 + "Contracts:  " + contracts + "\n" + code;
     }
@@ -239,7 +249,9 @@ final class FoundingCommands {
             String advice = isValidator && isGovernor
                     ? "Your card is in it unchanged. Next: tallystick run"
                     : "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
-                            + "Otherwise ask the governors to admit you, then: tallystick run";
+                            + (genesis.economy().isPresent()
+                                    ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
+                                    : "Otherwise ask the governors to admit you, then: tallystick run");
             return Reply.ok(summary(genesis) + advice)
                     .with("validator", isValidator)
                     .with("governor", isGovernor);

@@ -295,7 +295,7 @@ final class ProposeCommand implements Remote {
         return Integer.parseInt(word);
     }
 
-    private static Duration time(String word) {
+    static Duration time(String word) {
         if (!word.matches("[0-9]{1,9}[smh]")) {
             throw Exit.USAGE.because("a delay is a number of seconds, minutes or hours, such as 0s, 90m or 48h");
         }

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
@@ -15,6 +16,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
@@ -40,6 +42,13 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
             return key == null
                     ? node.settings().client(node.ledger())
                     : node.ledger().account(signer(node));
+        }
+
+        /** The account that would sign, also while calls cannot become final. */
+        AccountId account(RunningNode node) {
+            return key == null
+                    ? node.settings().client(node.ledger()).id()
+                    : AccountCodec.idOf(signer(node).publicKey());
         }
 
         /** The same options for another command line. */

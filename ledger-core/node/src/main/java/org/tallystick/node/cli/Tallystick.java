@@ -68,6 +68,7 @@ import picocli.CommandLine.ScopeType;
             VerifyPollCommand.class,
             ProposeCommand.class,
             VoteCommand.class,
+            StakeCommand.class,
             CodeCommands.CheckJar.class,
             CodeCommands.ExportJar.class,
             CodeCommands.Accept.class,

@@ -1,0 +1,150 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.staking.StakingRecords.Bond;
+import org.tallystick.contract.staking.StakingRecords.Claim;
+import org.tallystick.contract.staking.StakingRecords.Overview;
+import org.tallystick.contract.staking.StakingRecords.Profile;
+import org.tallystick.contract.staking.StakingRecords.Register;
+import org.tallystick.contract.staking.StakingRecords.Resume;
+import org.tallystick.contract.staking.StakingRecords.StakesOf;
+import org.tallystick.contract.staking.StakingRecords.Summary;
+import org.tallystick.contract.staking.StakingRecords.Unbond;
+import org.tallystick.contract.staking.StakingRecords.Withdraw;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.MemberCard;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the stake of a ledger, and makes the calls of operators and delegators with validators named as people know them. */
+@Command(name = "stake", description = "Show the validators' stake, become one, or delegate to one.")
+final class StakeCommand implements Remote {
+    private static final String ACTIONS =
+            "register AMOUNT, bond NAME AMOUNT, unbond NAME AMOUNT, withdraw NAME, claim NAME, or resume";
+
+    @CommandLine.Mixin
+    private RunningNode.Signing signing;
+
+    @Option(
+            names = "--commission",
+            paramLabel = "PERCENT",
+            description = "For register; it never changes. Default: 10.")
+    private int commission = 10;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "For register. Default: that of the node's card.")
+    private String name;
+
+    @Parameters(paramLabel = "ACTION", description = ACTIONS + ". NAME is a validator's, or its operator's account.")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Reply run(RunningNode node) throws IOException, MalformedException {
+        if (node.ledger().genesis().staking().isEmpty()) {
+            throw Exit.USAGE.because("this ledger has no staking; its governors choose the validators");
+        }
+        Summary summary = node.ledger().query(new Overview()).join();
+        if (words.isEmpty()) {
+            AccountId account = signing.account(node);
+            return new StakeReport(
+                            summary, node.ledger().query(new StakesOf(account)).join())
+                    .reply(FeesContract.asset(node.ledger().genesis().economy().orElseThrow()));
+        }
+        AccountClient client = signing.at(node);
+        CallResult<?> result;
+        try {
+            result = client.call(call(node, client.id(), summary)).join();
+        } catch (IllegalArgumentException e) {
+            throw Exit.USAGE.because(e.getMessage());
+        }
+        Receipt receipt = result.receiptOrThrow();
+        if (receipt.outcome() instanceof Outcome.Reverted why) {
+            throw node.reverted(why);
+        }
+        Optional<String> paid = Optional.ofNullable(result.resultOrThrow()).map(Object::toString);
+        return Reply.ok("Final in block " + receipt.height() + "."
+                        + paid.map(amount -> " Paid out: " + amount + ".").orElse("") + advice())
+                .with("id", receipt.transactionId())
+                .with("paid", paid.orElse(null));
+    }
+
+    private Call<?> call(RunningNode node, AccountId sender, Summary summary) throws IOException {
+        return switch (words.get(0) + "/" + (words.size() - 1)) {
+            case "register/1" -> registration(node, sender);
+            case "bond/2" -> new Bond(operator(summary), amount());
+            case "unbond/2" -> new Unbond(operator(summary), amount());
+            case "withdraw/1" -> new Withdraw(operator(summary));
+            case "claim/1" -> new Claim(operator(summary));
+            case "resume/0" -> new Resume();
+            default -> throw Exit.USAGE.because("write one of: " + ACTIONS);
+        };
+    }
+
+    private String advice() {
+        return switch (words.get(0)) {
+            case "register", "resume" -> "\nKeep the node running: it signs the next round, and can then be elected.";
+            case "unbond" ->
+                "\ntallystick stake shows when it is released. A validator's node must run until it has no power.";
+            default -> "";
+        };
+    }
+
+    private Register registration(RunningNode node, AccountId operator) throws IOException {
+        NodeSettings settings = node.settings();
+        return Register.sign(
+                GenesisCodec.chainId(node.ledger().genesis()),
+                operator,
+                name != null
+                        ? name
+                        : MemberCard.read(settings.file(MemberCard.FILE))
+                                .validator()
+                                .name(),
+                settings.votingKey(),
+                settings.identity().nodeKey(),
+                commission,
+                amount());
+    }
+
+    /** An account counts before a name, which any candidate can choose. */
+    private AccountId operator(Summary summary) {
+        String given = words.get(1);
+        if (given.matches("[0-9a-fA-F]{64}")) {
+            return AccountId.fromHex(given);
+        }
+        List<AccountId> named = summary.candidates().stream()
+                .filter(profile -> profile.candidate().validator().name().equals(given))
+                .map(Profile::operator)
+                .toList();
+        if (named.size() != 1) {
+            throw Exit.USAGE.because((named.isEmpty() ? "no listed candidate has" : "several candidates have had")
+                    + " the name " + SafeText.quote(given)
+                    + "; give its operator's account, which tallystick stake --json shows");
+        }
+        return named.get(0);
+    }
+
+    private Amount amount() {
+        String given = words.get(words.size() - 1);
+        if (!given.matches("[1-9][0-9]{0,17}")) {
+            throw Exit.USAGE.because("an amount is a whole number of smallest units, not " + SafeText.quote(given));
+        }
+        return Amount.of(Long.parseLong(given));
+    }
+}
