@@ -62,6 +62,13 @@ public final class ClusterCommand implements Callable<Integer> {
     private String engine = ClusterEngine.BFT.id();
 
     @Option(
+            names = "--network",
+            paramLabel = "KIND",
+            description = "closed, or open: transfers pay fees, and stake elects the validators; the last node joins"
+                    + " as a newcomer. Default: ${DEFAULT-VALUE}.")
+    private String network = "closed";
+
+    @Option(
             names = "--clients",
             paramLabel = "C",
             description = "Closed loop: each of C clients waits until its transfer is final before it makes the next."
@@ -184,6 +191,7 @@ public final class ClusterCommand implements Callable<Integer> {
         try {
             return new ClusterOptions(
                     ClusterEngine.named(engine),
+                    isOpen(),
                     nodes,
                     clientCount,
                     rate,
@@ -204,10 +212,17 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
+    private boolean isOpen() {
+        if (!List.of("closed", "open").contains(network)) {
+            throw new IllegalArgumentException("--network is closed or open, not " + network);
+        }
+        return network.equals("open");
+    }
+
     private static int run(ClusterOptions options, Path directory, PrintWriter out, PrintWriter err)
             throws IOException, InterruptedException, ClusterException {
         ClusterSetup setup = ClusterSetup.openOrCreate(
-                directory, options.engine(), options.nodes(), options.accounts(), options.keep());
+                directory, options.engine(), options.nodes(), options.accounts(), options.keep(), options.open());
         ClusterRun run = new ClusterRun(options, setup, err);
         Thread hook = new Thread(run::close, "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -240,6 +255,9 @@ public final class ClusterCommand implements Callable<Integer> {
         out.println("The cluster runs until you press Ctrl-C. To resume it: --data " + directory);
         if (Files.exists(setup.governorKey(0))) {
             out.println("To act as a governor, load " + setup.governorKey(0) + " under \"My key\".");
+        }
+        if (setup.openNetwork().isPresent()) {
+            out.println("To delegate under \"Stake\", load " + setup.delegatorKey() + " instead.");
         }
         out.println("Look at it: " + setup.page());
         new CountDownLatch(1).await();

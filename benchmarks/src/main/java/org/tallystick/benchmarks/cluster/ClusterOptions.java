@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
+import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.crypto.SignatureProvider;
 
 /**
  * What the person at the command line asked for.
  *
  * @param engine the consensus engine
+ * @param open whether the network has fees, and validators that stake elects
  * @param nodes how many nodes, from 1 to 31
  * @param clients clients of the closed loop; 0 with an open loop
  * @param rate transfers a second of the open loop; 0 with a closed loop
@@ -29,6 +31,7 @@ import org.tallystick.crypto.SignatureProvider;
  */
 record ClusterOptions(
         ClusterEngine engine,
+        boolean open,
         int nodes,
         int clients,
         double rate,
@@ -55,6 +58,8 @@ record ClusterOptions(
         require(loads.isEmpty() || (clients > 0 && !chaos), "--loads goes with --clients and without --chaos");
         require(payload >= 0 && payload <= 1_024, "--payload must be from 0 to 1024");
         require(accounts >= 2 && accounts <= 100_000, "--accounts must be from 2 to 100000");
+        require(!open || engine == ClusterEngine.BFT, "--network open needs the engine bft");
+        require(!open || accounts <= OpenNetwork.MAX_ACCOUNTS, "--network open takes at most 5000 accounts");
         require(accounts >= clients, "--accounts must be at least --clients");
         require(!warmup.isNegative() && warmup.toHours() < 24, "--warmup must be from 0s to 24h");
         require(

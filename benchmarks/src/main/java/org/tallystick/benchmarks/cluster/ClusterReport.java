@@ -10,6 +10,8 @@ import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
 import org.tallystick.benchmarks.cluster.load.Meter;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
+import org.tallystick.contract.staking.StakingRecords.Profile;
+import org.tallystick.contract.staking.StakingRecords.Summary;
 
 /**
  * The result of a run.
@@ -22,6 +24,7 @@ import org.tallystick.benchmarks.cluster.node.ClusterEngine;
  * @param verdict what the check found
  * @param diskBytesPerTransaction growth of a node's directory for each final transaction of this run, the mean of the nodes
  * @param chaos what was done to the nodes, if anything
+ * @param staking validators, stake and rewards at the end, of an open network
  * @param notes what was out of the ordinary, with how often
  */
 record ClusterReport(
@@ -33,6 +36,7 @@ record ClusterReport(
         Verdict verdict,
         double diskBytesPerTransaction,
         Optional<Chaos.Result> chaos,
+        Optional<Summary> staking,
         Map<String, Long> notes) {
     private static final int MAX_STEPS = 8;
     private static final int MAX_PROBLEMS = 5;
@@ -70,12 +74,28 @@ record ClusterReport(
             fields.put("resume_ms", result.resumeMillis());
             fields.put("rejoin_ms", result.rejoinMillis());
         });
+        staking.ifPresent(summary -> {
+            fields.put("powers", powers(summary));
+            fields.put("rounds", summary.round());
+            fields.put("rewards", rewards(summary));
+            fields.put("burned", summary.token().burned().units());
+        });
         fields.put("seed", options.seed());
         fields.put("java", System.getProperty("java.version"));
         fields.put("limits", limits.fields());
         fields.put("notes", notes);
         fields.put("problems", verdict.problems());
         return fields;
+    }
+
+    private static List<Long> powers(Summary summary) {
+        return summary.candidates().stream().map(Profile::power).toList();
+    }
+
+    private static long rewards(Summary summary) {
+        return summary.candidates().stream()
+                .mapToLong(profile -> profile.earned().units())
+                .sum();
     }
 
     private List<Map<String, Object>> steps() {
@@ -142,6 +162,7 @@ record ClusterReport(
                 limits.processors(),
                 limits.checks().batched() / options.nodes());
         row(lines, "start", "first transfer final after %.1f s", firstFinalMillis / 1000.0);
+        staking.ifPresent(summary -> stakeRow(lines, summary));
         chaos.ifPresent(result -> row(
                 lines,
                 "killed",
@@ -157,6 +178,12 @@ record ClusterReport(
                                 "FAILED: %d problems; --json FILE lists them",
                                 verdict.problems().size()));
         return lines;
+    }
+
+    private static void stakeRow(List<String> lines, Summary summary) {
+        long validators = powers(summary).stream().filter(power -> power > 0).count();
+        long burned = summary.token().burned().units();
+        row(lines, "stake", "%d validators earned %,d; %,d burned", validators, rewards(summary), burned);
     }
 
     private static void row(List<String> lines, String name, String format, Object... values) {

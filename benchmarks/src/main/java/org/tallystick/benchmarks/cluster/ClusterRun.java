@@ -29,8 +29,10 @@ import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.NodeQuestions;
+import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.staking.StakingRecords.Summary;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -50,6 +52,7 @@ final class ClusterRun implements AutoCloseable {
     private final Cluster cluster;
     private final Progress progress;
     private final RandomGenerator random;
+    private final Optional<StakeStory> stake;
 
     private List<LoadAccount> accounts = List.of();
     private LoadAccount treasury;
@@ -67,6 +70,7 @@ final class ClusterRun implements AutoCloseable {
         this.random = new Random(options.seed());
         cluster = new Cluster(setup, options.crypto(), desk);
         progress = new Progress(cluster, meter, err, options.terminal());
+        stake = setup.openNetwork().map(network -> new StakeStory(network, setup.cluster(), cluster));
     }
 
     /** Starts the nodes and puts the load on them; returns what came of it. */
@@ -80,6 +84,10 @@ final class ClusterRun implements AutoCloseable {
         if (options.keep()) {
             progress.say("Look at your ledger: " + setup.page());
         }
+        if (stake.isPresent()) {
+            progress.phase("electing the validators", 0);
+            stake.get().elect();
+        }
         cluster.awaitSameHead(START_LIMIT);
         openBook();
         fund(began);
@@ -91,7 +99,12 @@ final class ClusterRun implements AutoCloseable {
         treasury = LoadAccount.derive(secret, LoadAccount.TREASURY, options.crypto());
         accounts = LoadAccount.derive(secret, 0, setup.accounts(), options.crypto());
         Hash chainId = GenesisCodec.chainId(setup.cluster().genesis());
-        factory = new TransferFactory(chainId, treasury.id(), TRANSFER_LIFETIME.toMillis(), options.payload());
+        factory = new TransferFactory(
+                chainId,
+                treasury.id(),
+                TRANSFER_LIFETIME.toMillis(),
+                options.payload(),
+                setup.openNetwork().map(network -> OpenNetwork.FEE));
     }
 
     /** Notes what the ledger holds before this run. */
@@ -177,6 +190,7 @@ final class ClusterRun implements AutoCloseable {
             startAndSettle(next);
             measured.add(measure(next, rate, problems));
         }
+        Optional<Summary> staking = settleStake(problems);
         progress.phase("checking every node", 0);
         Verdict verdict = new ClusterCheck(cluster, book, factory.asset(), accountIds(), startHeight).run(problems);
         progress.phase("measuring the limits of this machine", 0);
@@ -191,7 +205,20 @@ final class ClusterRun implements AutoCloseable {
                 verdict,
                 (diskBytes() - diskAtStart) / (double) options.nodes() / Math.max(1, verdict.transactions()),
                 chaos,
+                staking,
                 book.notes());
+    }
+
+    /** Waits for the last round, since the check needs a ledger that stands still. */
+    private Optional<Summary> settleStake(List<String> problems) throws ClusterException, InterruptedException {
+        if (stake.isEmpty()) {
+            return Optional.empty();
+        }
+        progress.phase("sharing the fees", 0);
+        Summary summary = stake.get().awaitSettled();
+        problems.addAll(stake.get().problems(summary));
+        cluster.awaitSameHead(CATCH_UP_LIMIT);
+        return Optional.of(summary);
     }
 
     /** Begins a load on warm nodes with nothing to do; returns after a second, but not before something of it is final. */

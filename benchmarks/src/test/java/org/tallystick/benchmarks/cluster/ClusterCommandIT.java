@@ -98,6 +98,28 @@ class ClusterCommandIT {
         assertGood(result);
     }
 
+    @Test
+    @Timeout(400)
+    void onAnOpenNetworkANewcomerIsElectedAndTheFeesAreShared() throws Exception {
+        JsonNode result = run(
+                "--network",
+                "open",
+                "--nodes",
+                "3",
+                "--rate",
+                "20",
+                "--accounts",
+                "10",
+                "--warmup",
+                "0s",
+                "--duration",
+                "1s");
+
+        assertThat(result.get("powers").toString()).isEqualTo("[5,4,3]");
+        assertThat(result.get("rewards").asLong()).isPositive();
+        assertGood(result);
+    }
+
     private static void assertGood(JsonNode result) {
         assertThat(result.get("problems").size()).isZero();
         assertThat(result.get("lost").asLong()).isZero();

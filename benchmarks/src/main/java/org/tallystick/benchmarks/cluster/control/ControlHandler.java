@@ -22,6 +22,7 @@ import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
@@ -102,6 +103,10 @@ public final class ControlHandler {
             }
             case BALANCES -> balances(ControlCodec.balanceRequest(frame.payload()));
             case SEQUENCES -> sequences(ControlCodec.lanes(frame.payload()));
+            case STAKING ->
+                ledger.state()
+                        .query(StakingContract.ID, Bytes.wrap(frame.payload()))
+                        .thenApply(answer -> answer.resultOrThrow().toArray());
             case SYNCS -> {
                 long nanos = ControlCodec.range(frame.payload()).from();
                 yield CompletableFuture.supplyAsync(() -> syncs(nanos));

@@ -22,7 +22,9 @@ public enum ControlKind {
     /** The answer to a request that failed, with the reason as text. */
     ERROR(6),
     /** The request names for how long; the answer is a list of times in nanoseconds, see {@link SyncProbe}. */
-    SYNCS(7);
+    SYNCS(7),
+    /** The request carries a query of the contract {@code staking}; the answer is that of the contract. */
+    STAKING(8);
 
     private final int tag;
 

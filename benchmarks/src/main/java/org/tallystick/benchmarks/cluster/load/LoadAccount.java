@@ -23,10 +23,15 @@ public record LoadAccount(int index, AccountId id, Signer key) {
 
     /** The account with a number; the same secret gives the same accounts again, so that a cluster can be resumed. */
     public static LoadAccount derive(byte[] secret, int index, SignatureProvider crypto) {
+        PrivateKey key = key(secret, index);
+        return new LoadAccount(index, AccountCodec.idOf(key.publicKey()), crypto.signer(key));
+    }
+
+    /** The key of the account with a number. */
+    public static PrivateKey key(byte[] secret, int index) {
         byte[] input =
                 ByteBuffer.allocate(secret.length + 4).put(secret).putInt(index).array();
-        PrivateKey key = PrivateKey.fromSeed(Sha256.hash(Bytes.wrap(input)).toArray());
-        return new LoadAccount(index, AccountCodec.idOf(key.publicKey()), crypto.signer(key));
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.wrap(input)).toArray());
     }
 
     /** The first accounts, without the treasury. */

@@ -1,12 +1,14 @@
 package org.tallystick.benchmarks.cluster.load;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.TokenCalls;
@@ -21,10 +23,12 @@ public final class TransferFactory {
     private final Hash asset;
     private final long lifetimeMillis;
     private final Bytes memo;
+    private final Optional<Fee> fee;
     private final AtomicLong numbers = new AtomicLong();
 
     /** For the asset that the treasury issues, with at least so many bytes of call data in each transfer. */
-    public TransferFactory(Hash chainId, AccountId treasury, long lifetimeMillis, int payload) {
+    public TransferFactory(Hash chainId, AccountId treasury, long lifetimeMillis, int payload, Optional<Fee> fee) {
+        this.fee = fee;
         this.chainId = chainId;
         this.asset = TokenContract.assetId(treasury, SYMBOL);
         this.lifetimeMillis = lifetimeMillis;
@@ -74,7 +78,8 @@ public final class TransferFactory {
                 TokenContract.ID,
                 call,
                 RESOURCE_LIMIT,
-                List.of());
+                List.of(),
+                fee);
         EncodedTransaction encoded = EncodedTransaction.of(
                 TransactionCodec.sign(body, List.of(slot.account().key())));
         return new Transfer(

@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -37,8 +40,10 @@ public final class ClusterSetup {
     private final LocalCluster cluster;
     private final int accounts;
     private final int pagePort;
+    private final Optional<OpenNetwork> open;
 
-    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int pagePort) {
+    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int pagePort, Optional<OpenNetwork> open) {
+        this.open = open;
         this.directory = directory;
         this.cluster = cluster;
         this.accounts = accounts;
@@ -50,9 +55,10 @@ public final class ClusterSetup {
      * #cluster()}.
      *
      * @param withPage whether the first node serves the page; a new ledger then gets governors, if its engine allows them
+     * @param isOpen whether it is a network with fees and stake
      */
     public static ClusterSetup openOrCreate(
-            Path directory, ClusterEngine engine, int nodes, int accounts, boolean withPage)
+            Path directory, ClusterEngine engine, int nodes, int accounts, boolean withPage, boolean isOpen)
             throws IOException, ClusterException {
         boolean isNew = !LocalCluster.existsIn(directory);
         try {
@@ -60,13 +66,23 @@ public final class ClusterSetup {
                 requireEmpty(directory);
             } else {
                 requireSameCluster(directory, engine, nodes);
+                requireSameNetwork(directory, isOpen, accounts);
             }
+            Optional<OpenNetwork> open =
+                    isNew && isOpen ? Optional.of(OpenNetwork.create(directory)) : OpenNetwork.in(directory);
             UnpackedLibraries.unpack(libraries(directory));
             int allAccounts = raiseAccountCount(directory, accounts);
-            boolean governed = withPage && engine == ClusterEngine.BFT;
-            LocalCluster cluster = found(directory, engine, nodes, governed);
+            boolean governed = isOpen || (withPage && engine == ClusterEngine.BFT);
+            LocalCluster cluster = found(
+                    directory,
+                    engine,
+                    nodes,
+                    governed,
+                    builder -> open.ifPresent(network -> builder.validators(OpenNetwork.founders(nodes))
+                            .outsiders(nodes - OpenNetwork.founders(nodes))
+                            .genesis(genesis -> network.amend(genesis, nodes, allAccounts))));
             int pagePort = withPage ? cluster.reservePort(USUAL_PAGE_PORT) : ClusterNode.NO_PAGE;
-            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, pagePort);
+            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, pagePort, open);
             if (isNew) {
                 setup.exportKeys(governed);
             }
@@ -98,6 +114,22 @@ public final class ClusterSetup {
         }
     }
 
+    private static void requireSameNetwork(Path directory, boolean isOpen, int accounts)
+            throws IOException, ClusterException {
+        if (OpenNetwork.in(directory).isPresent() != isOpen) {
+            throw new ClusterException(
+                    "the cluster in " + directory + " needs --network " + (isOpen ? "closed" : "open"));
+        }
+        if (!isOpen) {
+            return;
+        }
+        int funded = Integer.parseInt(Files.readString(directory.resolve(ACCOUNTS_FILE)));
+        if (accounts > funded) {
+            throw new ClusterException(
+                    "in " + directory + " only " + funded + " accounts can pay fees; give --accounts " + funded);
+        }
+    }
+
     /** Accounts of earlier runs still hold tokens, so their number never falls. */
     private static int raiseAccountCount(Path directory, int wanted) throws IOException {
         Path file = directory.resolve(ACCOUNTS_FILE);
@@ -106,7 +138,8 @@ public final class ClusterSetup {
         return count;
     }
 
-    private static LocalCluster found(Path directory, ClusterEngine engine, int nodes, boolean governed) {
+    private static LocalCluster found(
+            Path directory, ClusterEngine engine, int nodes, boolean governed, Consumer<LocalCluster.Builder> change) {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .network("tallystick-cluster")
                 .validators(nodes)
@@ -118,6 +151,7 @@ public final class ClusterSetup {
         if (governed) {
             builder.builtInContracts(AccessContract.ID);
         }
+        change.accept(builder);
         return builder.found();
     }
 
@@ -133,9 +167,16 @@ public final class ClusterSetup {
             cluster.exportIdentity(node, keyFile(cluster, node), passphrase(cluster));
         }
         for (int governor = 0; governed && governor < GOVERNORS; governor++) {
-            String pem = cluster.governorKey(governor).toPem(SecretAccess.granted());
-            OwnerOnlyFile.create(governorKey(governor), pem.getBytes(StandardCharsets.UTF_8), new SecureRandom());
+            export(cluster.governorKey(governor), governorKey(governor));
         }
+        if (open.isPresent()) {
+            export(open.get().delegator(), delegatorKey());
+        }
+    }
+
+    private static void export(PrivateKey key, Path file) throws IOException {
+        byte[] pem = key.toPem(SecretAccess.granted()).getBytes(StandardCharsets.UTF_8);
+        OwnerOnlyFile.create(file, pem, new SecureRandom());
     }
 
     /** A node opens its keys from a file, since that is part of the time that a real start takes. */
@@ -172,6 +213,16 @@ public final class ClusterSetup {
         return directory.resolve("governor" + (index + 1) + ".pem");
     }
 
+    /** The key file of an account with tokens and stake; only an open network has it. */
+    public Path delegatorKey() {
+        return directory.resolve("delegator.pem");
+    }
+
+    /** Present if the cluster has fees and stake. */
+    public Optional<OpenNetwork> openNetwork() {
+        return open;
+    }
+
     /** The address of the page. */
     public String page() {
         return "http://127.0.0.1:" + pagePort;
@@ -179,7 +230,7 @@ public final class ClusterSetup {
 
     /** The keys of the load's accounts follow from it. */
     public byte[] accountSecret() {
-        return secret(cluster, "load");
+        return open.map(network -> network.secret().toArray()).orElseGet(() -> secret(cluster, "load"));
     }
 
     /** How many accounts there are, including those of earlier runs. */

@@ -5,13 +5,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.benchmarks.cluster.control.Answer;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.staking.StakingRecords.Overview;
+import org.tallystick.contract.staking.StakingRecords.Summary;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
 
 /** Asks a node something and waits for the answer. */
 public final class NodeQuestions {
@@ -41,6 +49,23 @@ public final class NodeQuestions {
     public static List<Long> sequences(NodeHandle node, List<ControlCodec.Lane> lanes)
             throws ClusterException, InterruptedException {
         return numbers(node, begin(node, ControlKind.SEQUENCES, ControlCodec.encodeLanes(lanes)));
+    }
+
+    /** The state of the staking, as a node has it. */
+    public static Summary staking(NodeHandle node) throws ClusterException, InterruptedException {
+        ContractCodec codec = BuiltInContracts.STAKING.codec();
+        Overview query = new Overview();
+        return await(
+                node,
+                begin(node, ControlKind.STAKING, codec.encode(query).toArray()),
+                answer -> codec.answer(query, Bytes.wrap(answer)));
+    }
+
+    /** Submits a transaction that is no part of the load. */
+    public static Answer submit(NodeHandle node, SignedTransaction transaction)
+            throws ClusterException, InterruptedException {
+        byte[] encoded = EncodedTransaction.of(transaction).bytes().toArray();
+        return await(node, begin(node, ControlKind.SUBMIT, encoded), ControlCodec::answer);
     }
 
     /** Has a node sync its disk for some time; {@link #numbers} gives the times that it took. */

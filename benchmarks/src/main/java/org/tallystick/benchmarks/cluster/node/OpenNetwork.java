@@ -1,0 +1,131 @@
+package org.tallystick.benchmarks.cluster.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.benchmarks.cluster.load.LoadAccount;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.staking.StakingRecords.Register;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.StakingTerms;
+import org.tallystick.node.cluster.LocalCluster;
+
+/**
+ * What a cluster with fees and stake adds to its genesis. All nodes but the last are founders; that one registers while the
+ * cluster runs. The stakes are such that any one of four nodes can fail.
+ *
+ * @param secret from which the keys of the load, the operators and the delegator follow
+ */
+public record OpenNetwork(Bytes secret) {
+    /** The most accounts of the load, as each has a balance in the genesis. */
+    public static final int MAX_ACCOUNTS = 5_000;
+
+    /** What the newcomer bonds. */
+    public static final Amount NEWCOMER_STAKE = Amount.of(3_000_000_000L);
+
+    /** What the delegator bonds to the first node. */
+    public static final Amount DELEGATION = Amount.of(1_000_000_000);
+
+    /** Ample for any call of a run, since the price has a low ceiling. */
+    public static final Fee FEE = Fee.upTo(Amount.of(20_000_000));
+
+    static final String FILE = "open-network";
+
+    private static final Amount FOUNDER_STAKE = Amount.of(4_000_000_000L);
+    private static final Amount BALANCE = Amount.of(1_000_000_000_000L);
+    private static final int COMMISSION = 10;
+    private static final int DELEGATOR = LoadAccount.TREASURY - 1;
+
+    /** A closed loop offers all that the nodes can take, so without a ceiling the price would rise until it stops. */
+    private static final Economy.FeeTerms FEES = new Economy.FeeTerms(1, 8, 4, 2_000_000, 10_000);
+
+    /** Short rounds, so that rewards show at once; and many of them before a node that was killed is suspended. */
+    private static final StakingTerms TERMS = new StakingTerms(
+            31, Amount.of(1_000_000_000), Duration.ofHours(8), Duration.ofMinutes(1), Duration.ofSeconds(2), 100, 10);
+
+    /** That of the cluster in a directory, if it is one with stake. */
+    static Optional<OpenNetwork> in(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        return Files.exists(file)
+                ? Optional.of(new OpenNetwork(Bytes.wrap(Files.readAllBytes(file))))
+                : Optional.empty();
+    }
+
+    static OpenNetwork create(Path directory) throws IOException {
+        SecureRandom random = new SecureRandom();
+        byte[] secret = new byte[Hash.SIZE];
+        random.nextBytes(secret);
+        OwnerOnlyFile.create(directory.resolve(FILE), secret, random);
+        return new OpenNetwork(Bytes.wrap(secret));
+    }
+
+    /** How many of the nodes the genesis names as validators. */
+    static int founders(int nodes) {
+        return Math.max(1, nodes - 1);
+    }
+
+    /** Adds the economy. The ledger is dated back, so that the first election need not wait. */
+    void amend(Genesis.Builder genesis, int nodes, int accounts) {
+        Map<AccountId, Amount> balances = new HashMap<>();
+        holders(nodes, accounts).forEach(account -> balances.put(account, BALANCE));
+        List<Economy.Founder> founders = IntStream.range(0, founders(nodes))
+                .mapToObj(node -> new Economy.Founder(idOf(operator(node)), FOUNDER_STAKE, COMMISSION))
+                .toList();
+        genesis.economy(Economy.of("TALLY", balances).withFees(FEES).withStaking(TERMS, founders))
+                .timestamp(Instant.now().minus(TERMS.electionInterval()));
+    }
+
+    private List<AccountId> holders(int nodes, int accounts) {
+        return IntStream.range(DELEGATOR - nodes, accounts)
+                .mapToObj(number -> idOf(key(number)))
+                .toList();
+    }
+
+    private PrivateKey key(int number) {
+        return LoadAccount.key(secret.toArray(), number);
+    }
+
+    public PrivateKey operator(int node) {
+        return key(DELEGATOR - 1 - node);
+    }
+
+    public PrivateKey delegator() {
+        return key(DELEGATOR);
+    }
+
+    public static AccountId idOf(Signer key) {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    /** The call that makes a node a candidate. */
+    public Register registration(LocalCluster cluster, int node) {
+        Identity identity = cluster.identity(node);
+        return Register.sign(
+                GenesisCodec.chainId(cluster.genesis()),
+                idOf(operator(node)),
+                cluster.name(node),
+                identity.validatorKey().orElseThrow(),
+                identity.nodeKey(),
+                COMMISSION / 2,
+                NEWCOMER_STAKE);
+    }
+}
