@@ -1,4 +1,5 @@
 // The texts of the page in English. A name in braces stands for a value. nl.js has the same keys.
+import { STAKE_EN } from './stake/en.js';
 
 export const EN = {
   // Words of several screens
@@ -279,6 +280,7 @@ export const EN = {
   'about.governance': 'Carries out what the governors decide.',
   'about.members': 'Admits organisations, nodes and accounts.',
   'about.registry': 'Keeps the versions of the contracts.',
+  'about.staking': 'Elects the validators by their stake, and shares the fees among them.',
   'about.token': 'Issues assets and transfers them.',
 
   'contract.outdated': 'A newer version has come into force since you opened this screen.',
@@ -360,6 +362,8 @@ export const EN = {
   'proposal.retract': 'Retract my approval',
   'proposal.oppose': 'Oppose',
   'proposal.execute': 'Carry out',
+
+  ...STAKE_EN,
 
   'nodes.title': 'Nodes',
   'nodes.state': 'State',

@@ -71,6 +71,7 @@ function navigation() {
     link('contracts', t('contracts.title')),
     link('governance', t('governance.title')),
     link('nodes', t('nodes.title')),
+    shownSchema('staking') && link('stake', t('stake.title')),
     shownSchema('attachments') && [link('data', t('privacy.title')), link('me', t('myData.title'))],
     link('key', t('key.title')),
     session.status?.hasApplication && el('a', { href: 'app/' }, t('frame.application')),

@@ -1,4 +1,5 @@
 // The texts of the page in Dutch, with the keys and placeholders of en.js.
+import { STAKE_NL } from './stake/nl.js';
 
 /** @type {Record<keyof typeof import('./en.js').EN, string>} */
 export const NL = {
@@ -287,6 +288,7 @@ export const NL = {
   'about.governance': 'Voert uit wat de bestuurders besluiten.',
   'about.members': 'Laat organisaties, nodes en accounts toe.',
   'about.registry': 'Bewaart de versies van de contracten.',
+  'about.staking': 'Kiest de validators naar hun inzet, en verdeelt de vergoedingen onder hen.',
   'about.token': 'Geeft tegoeden uit en maakt ze over.',
 
   'contract.outdated': 'Sinds u dit scherm opende is een nieuwere versie ingegaan.',
@@ -369,6 +371,8 @@ export const NL = {
   'proposal.retract': 'Trek mijn goedkeuring in',
   'proposal.oppose': 'Maak bezwaar',
   'proposal.execute': 'Voer uit',
+
+  ...STAKE_NL,
 
   'nodes.title': 'Nodes',
   'nodes.state': 'Toestand',

@@ -19,6 +19,7 @@ import { proofFileScreen } from './screens/proof-file.js';
 import { compareScreen, releaseScreen } from './screens/release.js';
 import { rowsScreen } from './screens/rows.js';
 import { searchScreen } from './screens/search.js';
+import { stakeScreen } from './screens/stake.js';
 import { transactionScreen } from './screens/transaction.js';
 import { trustScreen } from './screens/trust.js';
 
@@ -45,6 +46,7 @@ const SCREENS = new Map(
     release: releaseScreen,
     'code/*': compareScreen,
     nodes: nodesScreen,
+    stake: stakeScreen,
     data: privacyScreen,
     me: myDataScreen,
     key: keyScreen,
