@@ -31,23 +31,36 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
      * @param signatureUnits what each further signature adds at most
      */
     public record Quote(long basePrice, long resourceLimit, long sizeUnits, long signatureUnits) {
-        /** The least {@link Fee#max} with which a transaction is valid now. */
-        public Amount least(long tip, int signatures) {
-            return cost(basePrice + tip, units(signatures));
-        }
-
-        /** A {@link Fee#max} that lasts while the base price doubles. */
-        public Amount ample(long tip, int signatures) {
-            return cost(2 * basePrice + tip, units(signatures));
-        }
-
         /** The same for another resource limit. */
         public Quote withResourceLimit(long limit) {
             return new Quote(basePrice, limit, sizeUnits, signatureUnits);
         }
 
-        private long units(int signatures) {
-            return Fee.units(resourceLimit, sizeUnits + signatureUnits * (signatures - 1));
+        /** The quote for several signatures, with a resource limit of at most {@code maxLimit}. */
+        public Quote forSigners(int ofSender, int ofSponsor, long maxLimit) {
+            long limit = units(resourceLimit, (ofSender - 1) * signatureUnits);
+            return new Quote(
+                    basePrice,
+                    Math.min(maxLimit, limit),
+                    sizeUnits + (ofSender + ofSponsor - 1) * signatureUnits,
+                    signatureUnits);
+        }
+
+        /** The least {@link Fee#max} with which a transaction is valid now. */
+        public Amount least(long tip) {
+            return cost(basePrice + tip, units(resourceLimit, sizeUnits));
+        }
+
+        /**
+         * A fee that lasts while the base price doubles, as far as a bound allows.
+         *
+         * @param bound has the tip, the sponsor, and the most that may be offered
+         * @return empty when the bound is below the {@link #least}
+         */
+        public Optional<Fee> offer(Fee bound) {
+            Amount ample = cost(2 * basePrice + bound.tip(), units(resourceLimit, sizeUnits));
+            Fee fee = ample.compareTo(bound.max()) < 0 ? new Fee(ample, bound.tip(), bound.sponsor()) : bound;
+            return least(bound.tip()).compareTo(bound.max()) > 0 ? Optional.empty() : Optional.of(fee);
         }
     }
 

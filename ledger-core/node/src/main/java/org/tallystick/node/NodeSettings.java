@@ -31,6 +31,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -308,9 +309,11 @@ public final class NodeSettings implements AutoCloseable {
      */
     public AccountClient client(Ledger ledger) {
         Signer key = account();
-        return read(
+        AccountClient client = read(
                 Setting.ACCOUNT_ID,
                 id -> id.isEmpty() ? ledger.account(key) : ledger.account(AccountId.fromHex(id), List.of(key)));
+        return read(
+                Setting.FEE_LIMIT, max -> max.isEmpty() ? client : client.withFeeLimit(Amount.of(Long.parseLong(max))));
     }
 
     /** The store, not yet opened. */

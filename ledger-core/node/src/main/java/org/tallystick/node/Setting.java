@@ -32,6 +32,9 @@ public enum Setting {
     KEEPER(
             "true",
             "Whether the account makes the calls of all contracts that are due, and carries out delayed proposals"),
+    FEE_LIMIT(
+            "",
+            "The most that the account offers for one transaction on a ledger with fees; the ledger's default if empty"),
     RELAY("false", "Whether the gateway shows all polls to the public, and the account submits their ballots"),
     OTHER_RELAYS("", "https://HOST of other gateways that relay, which a voter's page tries next"),
     BRIDGES("", "Other tenants whose events the account relays to this one, each TENANT/CONTRACT:CONTRACT/CALL"),

@@ -1,6 +1,5 @@
 package org.tallystick.internal.query;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Rejection;
@@ -53,18 +52,13 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
     SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
         int ofSponsor =
                 offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? SIGNATURES_ELSEWHERE : sponsorKeys.size();
-        int signatures = signers.size() + ofSponsor;
-        Fee.Quote sized = quote.withResourceLimit(Math.min(
-                maxResourceLimit, Fee.units(quote.resourceLimit(), (signers.size() - 1) * quote.signatureUnits())));
-        Amount least = sized.least(offer.tip(), signatures);
-        if (least.compareTo(offer.max()) > 0) {
-            throw new SubmitException(new SubmitResult.Rejected(new Rejection(
-                    Rejection.Reason.FEE_TOO_LOW,
-                    "the call can cost " + least + ", above this client's fee limit of " + offer.max()
-                            + "; raise the limit, or wait for a lower price")));
-        }
-        Amount max = Collections.min(List.of(offer.max(), sized.ample(offer.tip(), signatures)));
-        body.resourceLimit(sized.resourceLimit()).fee(new Fee(max, offer.tip(), offer.sponsor()));
+        Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
+        Fee fee = sized.offer(offer)
+                .orElseThrow(() -> new SubmitException(new SubmitResult.Rejected(new Rejection(
+                        Rejection.Reason.FEE_TOO_LOW,
+                        "the call can cost " + sized.least(offer.tip()) + ", above this client's fee limit of "
+                                + offer.max() + "; raise the limit, or wait for a lower price"))));
+        body.resourceLimit(sized.resourceLimit()).fee(fee);
         SignedTransaction signed = TransactionCodec.sign(body.build(), signers);
         return sponsorKeys.isEmpty() ? signed : TransactionCodec.sponsor(signed, sponsorKeys);
     }

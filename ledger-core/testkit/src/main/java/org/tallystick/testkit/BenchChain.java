@@ -29,6 +29,7 @@ import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -140,7 +141,8 @@ final class BenchChain {
                 .call(contract, call);
         new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
                 .quote(sender, contract, call)
-                .ifPresent(quote -> body.resourceLimit(quote.resourceLimit()).fee(Fee.upTo(quote.ample(0, 1))));
+                .ifPresent(quote -> body.resourceLimit(quote.resourceLimit())
+                        .fee(quote.offer(Fee.upTo(Amount.UNLIMITED)).orElseThrow()));
         return TransactionCodec.sign(body.build(), List.of(signer(sender)));
     }
 

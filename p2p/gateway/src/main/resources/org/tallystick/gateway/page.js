@@ -1,6 +1,7 @@
 // The start of the page: connects to the gateway, and keeps what is shown up to date.
 import { forgetNames, nameAccountsOnScreen } from './js/page/account-names.js';
 import { refresh } from './js/page/actions.js';
+import { PAYMENT } from './js/page/fee-dialog.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { drawScreen } from './js/page/router.js';
 import {
@@ -92,7 +93,7 @@ async function keepUpToDate(client, signal) {
  * @param {Key} [key]
  */
 function connectWith(key) {
-  const options = { key, takesGatewayTime: true };
+  const options = { key, takesGatewayTime: true, payment: PAYMENT };
   return connect(GATEWAY, options).catch((error) => {
     const chainId = expectedLedger();
     return error.reason === 'CHAIN_ID_NEEDED' && chainId

@@ -5,6 +5,7 @@ export { fromHex, toHex } from './js/client/bytes.js';
 export { stateRoot } from './js/client/claims.js';
 export { connect } from './js/client/client.js';
 export { LedgerError, safeText } from './js/client/errors.js';
+export { signAsSponsor } from './js/client/fees.js';
 export { readCheckpoint, readGenesis } from './js/client/genesis.js';
 export { Key, accountOf, contractAccount } from './js/client/keys.js';
 export { hashOfSteps, officeAccount } from './js/client/orders.js';
@@ -16,6 +17,7 @@ export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 /** @typedef {import('./js/client/client.js').Client} Client */
 /** @typedef {import('./js/client/client.js').ConnectOptions} ConnectOptions */
 /** @typedef {import('./js/client/client.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {import('./js/client/fees.js').Payment} Payment */
 /** @typedef {import('./js/client/finality.js').Recovery} Recovery */
 /** @typedef {import('./js/client/genesis.js').Checkpoint} Checkpoint */
 /** @typedef {import('./js/client/genesis.js').Config} Config */

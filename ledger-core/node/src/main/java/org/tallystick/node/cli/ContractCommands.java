@@ -283,10 +283,15 @@ final class ContractCommands {
         private static Reply reply(SubmitResult result, String answerText, Object answer) {
             Receipt receipt = result.receiptOrThrow();
             String text = "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + ".";
-            return Reply.ok(text + answerText)
+            Optional<String> fee = receipt.fee().map(paid -> paid.amount().toString());
+            Reply reply = Reply.ok(text
+                            + fee.map(amount -> " It has paid a fee of " + amount + ".")
+                                    .orElse("")
+                            + answerText)
                     .with("id", receipt.transactionId())
                     .with("height", Long.toString(receipt.height()))
                     .with("value", answer);
+            return fee.map(amount -> reply.with("fee", amount)).orElse(reply);
         }
 
         /** Parses a call; its personal records go to the depositor. */

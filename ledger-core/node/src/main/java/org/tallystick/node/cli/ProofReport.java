@@ -189,6 +189,7 @@ final class ProofReport {
                 ? "recorded that its step has failed; none of its calls had an effect"
                 : outcome(receipt.outcome());
         lines.add("- Transaction " + receipt.transactionId() + " " + ending + ".");
+        receipt.fee().ifPresent(paid -> lines.add("    fee: " + paid.amount() + ", paid by account " + paid.payer()));
         receipt.events().forEach(event -> {
             String content = decoder(event.contract().name())
                     .flatMap(schema -> read(() -> schema.event(event).toString()))

@@ -17,6 +17,7 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
@@ -33,15 +34,29 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
         private Path key;
 
+        @Option(names = "--fee-limit", paramLabel = "AMOUNT", description = "With fees: the most to offer for a call.")
+        private Long feeLimit;
+
+        @Option(
+                names = "--tip",
+                paramLabel = "PRICE",
+                description = "With fees: what to add for each unit, to go first.")
+        private long tip;
+
         /** The client that signs at a node; throws if calls cannot become final there now. */
         AccountClient at(RunningNode node) {
             Health health = node.ledger().health();
             if (!health.isRunning()) {
                 throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
             }
-            return key == null
+            AccountClient client = key == null
                     ? node.settings().client(node.ledger())
                     : node.ledger().account(signer(node));
+            try {
+                return (feeLimit == null ? client : client.withFeeLimit(Amount.of(feeLimit))).withTip(tip);
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because("--fee-limit or --tip: " + e.getMessage());
+            }
         }
 
         /** The account that would sign, also while calls cannot become final. */

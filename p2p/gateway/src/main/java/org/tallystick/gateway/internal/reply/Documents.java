@@ -14,6 +14,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.TransactionSignature;
@@ -111,20 +112,39 @@ public final class Documents {
     /** The values that a client puts into its next transaction in a lane. */
     public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
 
+    /** An encoded call whose fee a client wants to know. */
+    public record QuoteRequest(AccountId sender, ContractId contract, Bytes call) {}
+
+    /** What a call is expected to need; empty if it needs no fee. */
+    public record QuoteAnswer(Optional<Fee.Quote> quote) {}
+
+    /** How a draft pays on a ledger with fees. Without a {@code limit} the ledger's default holds. */
+    public record FeeChoice(Optional<Long> limit, Optional<Long> tip, Optional<AccountId> sponsor) {}
+
+    /** The most that a prepared transaction pays, and the message that its sponsor must sign if it has one. */
+    public record PreparedFee(long max, Optional<Bytes> sponsorMessage) {}
+
+    /** What a transaction has paid. */
+    public record FeeDocument(AccountId payer, long amount) {}
+
     /** A call that a client wants the gateway to encode. */
-    public record Draft(AccountId sender, Optional<Integer> lane, Object call) {}
+    public record Draft(AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, Object call) {}
 
     /** Several calls that a client wants the gateway to encode as one transaction. */
-    public record BatchDraft(AccountId sender, Optional<Integer> lane, List<DraftPart> calls) {}
+    public record BatchDraft(
+            AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, List<DraftPart> calls) {}
 
     /** One of them; {@code value} has its fields. */
     public record DraftPart(ContractId contract, String name, Object value) {}
 
     /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
-    public record Prepared(Hash id, Bytes body, Bytes message) {}
+    public record Prepared(Hash id, Bytes body, Bytes message, Optional<PreparedFee> fee) {}
 
     /** A signed transaction. */
-    public record Submission(Bytes body, List<TransactionSignature> signatures) {}
+    public record Submission(
+            Bytes body,
+            List<TransactionSignature> signatures,
+            Optional<List<TransactionSignature>> sponsorSignatures) {}
 
     /** The status of a transaction. The first three are final. */
     public enum Standing {
@@ -160,7 +180,8 @@ public final class Documents {
             Optional<NamedRecord> revert,
             List<NamedRecord> events,
             Optional<List<PartDocument>> parts,
-            Optional<Integer> revertedPart) {}
+            Optional<Integer> revertedPart,
+            Optional<FeeDocument> fee) {}
 
     /** Final transactions, the newest first. */
     public record TransactionList(List<TransactionDocument> transactions) {}

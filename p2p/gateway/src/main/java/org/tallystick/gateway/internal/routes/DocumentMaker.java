@@ -12,6 +12,7 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.gateway.internal.reply.Documents;
 import org.tallystick.gateway.internal.reply.Documents.BlockLine;
+import org.tallystick.gateway.internal.reply.Documents.FeeDocument;
 import org.tallystick.gateway.internal.reply.Documents.NamedRecord;
 import org.tallystick.gateway.internal.reply.Documents.PartDocument;
 import org.tallystick.gateway.internal.reply.Documents.ReceiptDocument;
@@ -85,7 +86,9 @@ final class DocumentMaker {
                 outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
                 receipt.events().stream().map(this::event).toList(),
                 Optional.of(partsOf(body, outcome)).filter(parts -> !parts.isEmpty()),
-                revertedPartOf(outcome));
+                revertedPartOf(outcome),
+                receipt.fee()
+                        .map(paid -> new FeeDocument(paid.payer(), paid.amount().units())));
         return new TransactionDocument(
                 receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
     }

@@ -3,9 +3,12 @@ package org.tallystick.gateway.internal.routes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
@@ -15,6 +18,7 @@ import org.tallystick.gateway.internal.reply.Documents.BatchDraft;
 import org.tallystick.gateway.internal.reply.Documents.Draft;
 import org.tallystick.gateway.internal.reply.Documents.LaneState;
 import org.tallystick.gateway.internal.reply.Documents.Prepared;
+import org.tallystick.gateway.internal.reply.Documents.PreparedFee;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -39,10 +43,12 @@ public final class DraftRoutes {
 
     private final Ledger ledger;
     private final SchemasInForce schemas;
+    private final FeeQuotes quotes;
 
     public DraftRoutes(Ledger ledger) {
         this.ledger = ledger;
         this.schemas = new SchemasInForce(ledger);
+        this.quotes = new FeeQuotes(ledger);
     }
 
     public List<Route> routes() {
@@ -59,15 +65,16 @@ public final class DraftRoutes {
                         .summary("Encodes a call for a client that trusts this gateway; sign the message, then submit")
                         .describedForEach(ContractMember.CALL)
                         .access(RouteAccess.CLIENT)
-                        .on(RouteWorker.BLOCKS)
+                        .on(quotes.workerOfDrafts())
                         .answerJson(Prepared.class, this::prepare),
                 Route.post("/v1/batches")
                         .id("prepareBatch")
                         .summary("Encodes several calls as one transaction, all or none; sign the message, then submit")
                         .accepts(BatchDraft.class)
                         .access(RouteAccess.CLIENT)
-                        .on(RouteWorker.BLOCKS)
-                        .answerJson(Prepared.class, this::prepareAll));
+                        .on(quotes.workerOfDrafts())
+                        .answerJson(Prepared.class, this::prepareAll),
+                quotes.route());
     }
 
     private CompletableFuture<HttpAnswer> lane(AuthorizedRequest request) {
@@ -118,24 +125,45 @@ public final class DraftRoutes {
     private Prepared prepared(Map<String, JsonNode> draft, ContractId contract, Bytes call) throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         LaneState lane = laneState(sender, laneOf(draft)).join();
-        Transaction body = Transaction.builder(ledger.chainId(), sender)
+        Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
                 .place(lane.lane(), lane.sequence())
                 .validUntil(lane.validUntil())
                 .call(contract, call)
-                .resourceLimit(lane.resourceLimit())
-                .build();
+                .resourceLimit(lane.resourceLimit());
+        Transaction body = quotes.offer(builder, draft.get("fee"));
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
-        return new Prepared(id, TransactionCodec.encodeBody(body), message);
+        Optional<Bytes> ofSponsor =
+                body.sponsor().map(sponsor -> Bytes.wrap(TransactionCodec.sponsorMessage(ledger.chainId(), id)));
+        return new Prepared(
+                id,
+                TransactionCodec.encodeBody(body),
+                message,
+                body.fee().map(fee -> new PreparedFee(fee.max().units(), ofSponsor)));
     }
 
     private static Map<String, JsonNode> membersOfDraft(JsonNode json, String content) throws MalformedException {
-        boolean namesLane = json.members().containsKey("lane");
-        return json.object(namesLane ? Set.of("sender", "lane", content) : Set.of("sender", content));
+        return members(json, Set.of("sender", content), Set.of("lane", "fee"));
+    }
+
+    /** The members of an object, without the optional ones that are null; none if there is no object. */
+    static Map<String, JsonNode> members(JsonNode json, Set<String> required, Set<String> optional)
+            throws MalformedException {
+        if (json == null) {
+            return Map.of();
+        }
+        Set<String> names = new TreeSet<>(optional);
+        names.retainAll(json.members().keySet());
+        names.addAll(required);
+        Map<String, JsonNode> members = new HashMap<>(json.object(names));
+        members.entrySet()
+                .removeIf(member ->
+                        optional.contains(member.getKey()) && member.getValue().isNull());
+        return members;
     }
 
     private static int laneOf(Map<String, JsonNode> draft) throws MalformedException {
         JsonNode lane = draft.get("lane");
-        return lane == null || lane.isNull() ? 0 : lane.natural();
+        return lane == null ? 0 : lane.natural();
     }
 }

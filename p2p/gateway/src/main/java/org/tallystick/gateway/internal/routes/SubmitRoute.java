@@ -41,6 +41,7 @@ public final class SubmitRoute {
     private static final int MAX_URGENT_BYTES = 8 << 10;
 
     private static final int HEX_DIGITS_PER_BYTE = 2;
+    private static final String SPONSOR_SIGNATURES = "sponsorSignatures";
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
@@ -96,18 +97,32 @@ public final class SubmitRoute {
 
     /** Puts body and signatures together in the canonical encoding of a signed transaction, and lets the codec check it. */
     private static EncodedTransaction readSubmission(AuthorizedRequest request) throws MalformedException {
-        Map<String, JsonNode> submission = request.takeJson().object(Set.of("body", "signatures"));
+        JsonNode json = request.takeJson();
+        boolean isSponsored = json.members().containsKey(SPONSOR_SIGNATURES);
+        Map<String, JsonNode> submission = json.object(
+                isSponsored ? Set.of("body", "signatures", SPONSOR_SIGNATURES) : Set.of("body", "signatures"));
+        int expectedBytes = request.progress().bodySize() / HEX_DIGITS_PER_BYTE;
+        CanonicalWriter encoded = new CanonicalWriter(expectedBytes)
+                .raw(Bytes.fromHex(submission.get("body").text()));
+        writeSignatures(submission.get("signatures"), encoded);
+        JsonNode ofSponsor = submission.get(SPONSOR_SIGNATURES);
+        // A generated client may send an absent list as null, or as an empty one.
+        if (isSponsored
+                && !ofSponsor.isNull()
+                && !ofSponsor.list(AccountRecord.MAX_KEYS).isEmpty()) {
+            writeSignatures(ofSponsor, encoded);
+        }
+        return EncodedTransaction.decode(encoded.toBytes());
+    }
+
+    private static void writeSignatures(JsonNode list, CanonicalWriter encoded) throws MalformedException {
         SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
-        for (JsonNode json : submission.get("signatures").list(AccountRecord.MAX_KEYS)) {
+        for (JsonNode json : list.list(AccountRecord.MAX_KEYS)) {
             TransactionSignature witness = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
             signatures.put(witness.key(), witness.signature());
         }
-        int expectedBytes = request.progress().bodySize() / HEX_DIGITS_PER_BYTE;
-        CanonicalWriter encoded = new CanonicalWriter(expectedBytes)
-                .raw(Bytes.fromHex(submission.get("body").text()))
-                .u8(signatures.size());
+        encoded.u8(signatures.size());
         signatures.forEach((key, signature) -> encoded.publicKey(key).raw(signature));
-        return EncodedTransaction.decode(encoded.toBytes());
     }
 
     private CompletableFuture<HttpAnswer> relay(EncodedTransaction signed, AuthorizedRequest request) {

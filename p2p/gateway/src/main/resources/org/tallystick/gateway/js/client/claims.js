@@ -1,7 +1,7 @@
 // Checks what a proof claims of a final block: that it has a transaction, a receipt, or a value in its state.
 import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, sha256, sized, tag, toHex, utf8 } from './bytes.js';
-import { checkProven } from './errors.js';
-import { TRANSACTION_VERSION, transactionId } from './signing.js';
+import { check, checkProven } from './errors.js';
+import { VERSION_WITH_FEE, transactionId } from './signing.js';
 
 /** @import { BytePart } from './bytes.js' */
 /** @import { Header } from './finality.js' */
@@ -32,7 +32,6 @@ import { TRANSACTION_VERSION, transactionId } from './signing.js';
 const MAX_CLAIMS = 1_000;
 const MAX_PATH_LENGTH = 64;
 const KEY_BITS = 8 * HASH_SIZE;
-const RECEIPT_VERSION = 1;
 const RECEIPT_SALT_SIZE = 16;
 
 /** The constants of the hash function FNV-1a of 32 bits. */
@@ -214,12 +213,22 @@ export async function stateRoot(space, key, value, proofBytes) {
 }
 
 /**
+ * Reads the version of a transaction or a receipt.
+ * @param {ByteReader} input
+ */
+function hasVersionWithFee(input) {
+  const version = input.uint(U8, VERSION_WITH_FEE);
+  check(version > 0, 'the version 0 is not known');
+  return version === VERSION_WITH_FEE;
+}
+
+/**
  * Reads the body of a signed transaction. The validators have checked the signatures that follow it.
  * @param {Uint8Array} bytes
  */
-async function readTransaction(bytes) {
+export async function readTransaction(bytes) {
   const input = new ByteReader(bytes);
-  input.expect('version of a transaction', TRANSACTION_VERSION);
+  const hasFee = hasVersionWithFee(input);
   const body = {
     chainId: input.hash(),
     sender: input.hash(),
@@ -230,6 +239,9 @@ async function readTransaction(bytes) {
     call: input.bytes(U32),
     resourceLimit: input.bigUint(U64),
     attachments: input.list(U8, () => input.hash()),
+    ...(hasFee && {
+      fee: { max: input.bigUint(U64), tip: input.bigUint(U64), sponsor: input.flag() ? input.hash() : undefined },
+    }),
   };
   return { id: await transactionId(input.since(0)), ...body };
 }
@@ -261,7 +273,7 @@ function readOutcome(input) {
 
 /** @param {ByteReader} input */
 function readReceipt(input) {
-  input.expect('version of a receipt', RECEIPT_VERSION);
+  const hasFee = hasVersionWithFee(input);
   return {
     id: input.hash(),
     height: input.uint(U64),
@@ -270,6 +282,7 @@ function readReceipt(input) {
     resources: input.bigUint(U64),
     events: input.list(U8, () => readRecord(input)),
     salt: toHex(input.raw(RECEIPT_SALT_SIZE)),
+    ...(hasFee && { fee: { payer: input.hash(), amount: String(input.bigUint(U64)) } }),
   };
 }
 

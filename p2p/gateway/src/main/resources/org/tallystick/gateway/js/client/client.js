@@ -10,12 +10,12 @@ import { bindMethods, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
 import { verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
-import { signTransaction } from './signing.js';
 import { ResumingStream } from './streams.js';
-import { Lanes, chooseValidUntil, submitUntilFinal } from './submission.js';
+import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
 import { encodeCall } from './values.js';
 
 /** @import { Caller, QueryParameters } from './connection.js' */
+/** @import { Payment } from './fees.js' */
 /** @import { Genesis } from './genesis.js' */
 /** @import { Key, KeyData } from './keys.js' */
 /** @import { Proof, Trust } from './proofs.js' */
@@ -31,6 +31,7 @@ import { encodeCall } from './values.js';
  * @property {Key | KeyData} [key] to sign in and to make calls
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
+ * @property {Payment} [payment] how calls pay on a ledger with fees
  * @property {() => number} [now] a clock in Unix milliseconds
  * @property {boolean} [takesGatewayTime] goes by the gateway's time once that refuses a token for its time. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
@@ -63,6 +64,7 @@ import { encodeCall } from './values.js';
  * @property {string} sender
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
+ * @property {{payer: string, amount: string}} [fee] what it has paid
  * @property {ContractRecord} [revert]
  * @property {{call: ContractRecord}[]} [parts] the calls of a batch, or of a step that has taken effect
  * @property {number} [revertedPart] the place among them of the one that reverted, from 0
@@ -114,13 +116,14 @@ export async function connect(url, options = {}) {
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
   trustAnchor(genesis, checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
-  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries, authorities, now });
+  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries, authorities, now }, options.payment);
 }
 
 /** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */
 export class Client {
   #connection;
   #lanes;
+  #payment;
   #contracts;
 
   /** @type {Map<string, Schema>} the schemas that are safe to sign with, by name */
@@ -131,8 +134,9 @@ export class Client {
    * @param {Genesis} genesis
    * @param {Map<string, Schema>} contracts
    * @param {Trust} trust
+   * @param {Payment} [payment]
    */
-  constructor(caller, genesis, contracts, trust) {
+  constructor(caller, genesis, contracts, trust, payment) {
     this.origin = caller.origin;
     this.url = caller.url;
     this.keys = caller.keys;
@@ -148,6 +152,7 @@ export class Client {
     this.contracts = contracts;
 
     this.#connection = new Connection(this, () => this.#trustedSchemas.clear());
+    this.#payment = { ...payment };
     this.#lanes = new Lanes(genesis.config.lanes);
     this.#contracts = contracts;
 
@@ -299,20 +304,8 @@ export class Client {
     const values = snapshot(fields, name, { files: true });
     const schema = await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, values));
     const call = encodeCall(schema, name, await withDeposits(this.#connection, schema, this.account, name, values));
-    return this.#lanes.inFreeLane(async (lane) => {
-      const next = await this.get(`/v1/accounts/${this.account}/lanes/${lane}`);
-      const body = {
-        chainId: this.chainId,
-        sender: this.account,
-        lane: next.lane,
-        sequence: next.sequence,
-        validUntil: chooseValidUntil(next.validUntil, this.now()),
-        contract,
-        call,
-        resourceLimit: next.resourceLimit,
-      };
-      return submitUntilFinal(this.#connection, await signTransaction(body, this.keys), { isNew: true });
-    });
+    const draft = { contract, call, payment: this.#payment };
+    return this.#lanes.inFreeLane((lane) => signAndSubmit(this.#connection, this, { ...draft, lane }));
   }
 
   /**
@@ -458,6 +451,7 @@ export class Client {
       revert: receipt.revert && (await decodeRecord(receipt.revert, sources)),
       parts: await decodeParts(call, sources, events),
       revertedPart: receipt.revertedPart,
+      ...(receipt.fee && { fee: receipt.fee }),
     };
   }
 

@@ -33,12 +33,21 @@ import { encode } from './values.js';
  * @property {Uint8Array} call from `encodeCall`
  * @property {number | bigint | string} resourceLimit
  * @property {string[]} [attachments] their commitments
+ * @property {Fee} [fee] on a ledger with an economy
+ */
+
+/**
+ * @typedef {object} Fee
+ * @property {number | bigint | string} max the most that the transaction pays
+ * @property {number | bigint | string} tip for each unit
+ * @property {string} [sponsor] the account that pays in place of the sender
  */
 
 /**
  * @typedef {object} SignedTransaction
  * @property {string} id
  * @property {string} body in hexadecimal
+ * @property {string[]} [sponsorSignatures] from `signAsSponsor`
  * @property {string[]} signatures each as `ed25519:KEY:SIGNATURE`
  */
 
@@ -54,7 +63,8 @@ import { encode } from './values.js';
 
 /** @typedef {Pick<Schema, 'contract' | 'types'>} StatementSchema */
 
-export const TRANSACTION_VERSION = 1;
+const TRANSACTION_VERSION = 1;
+export const VERSION_WITH_FEE = 2;
 
 /**
  * @param {Uint8Array} body the bytes of a transaction without its signatures
@@ -71,9 +81,9 @@ export function transactionId(body) {
  * @returns {Promise<SignedTransaction>}
  */
 export async function signTransaction(transaction, keys) {
-  const { chainId } = transaction;
+  const { chainId, fee } = transaction;
   const body = join(
-    TRANSACTION_VERSION,
+    fee ? VERSION_WITH_FEE : TRANSACTION_VERSION,
     chainId,
     transaction.sender,
     uint(U16, transaction.lane),
@@ -83,6 +93,7 @@ export async function signTransaction(transaction, keys) {
     sized(U32, transaction.call),
     uint(U64, transaction.resourceLimit),
     sized(U8, transaction.attachments ?? []),
+    fee ? [uint(U64, fee.max), uint(U64, fee.tip), sized(U8, fee.sponsor ? [fee.sponsor] : [])] : [],
   );
   const id = await transactionId(body);
   return { id, body: toHex(body), signatures: await signWithAll(keys, [tag('tx/1'), chainId, id]) };

@@ -1,8 +1,12 @@
 // Brings a signed transaction to a known outcome, without ever letting it happen twice.
 import { isTransient, pause } from './connection.js';
 import { LedgerError, check } from './errors.js';
+import { agreeOnFee } from './fees.js';
+import { signTransaction } from './signing.js';
 
-/** @import { Connection } from './connection.js' */
+/** @import { Caller, Connection } from './connection.js' */
+/** @import { Payment } from './fees.js' */
+/** @import { Genesis } from './genesis.js' */
 /** @import { SignedTransaction } from './signing.js' */
 /** @import { ContractRecord } from './values.js' */
 
@@ -14,6 +18,7 @@ import { LedgerError, check } from './errors.js';
  * @property {string} sender
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
+ * @property {{payer: string, amount: string}} [fee] what it has paid
  * @property {any} [result] the answer of a call that succeeded
  * @property {ContractRecord} [revert] the reason of a call that reverted
  * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its answer
@@ -82,14 +87,46 @@ export class Lanes {
 }
 
 /**
+ * Signs a call as the next of a lane, with a fee where it needs one, and sends it until it is final.
+ * @param {Connection} connection
+ * @param {Pick<Caller, 'chainId' | 'account' | 'keys' | 'now'> & {genesis: Genesis}} caller
+ * @param {{lane: number, contract: string, call: Uint8Array, payment: Payment}} draft
+ * @returns {Promise<FinalTransaction>}
+ */
+export async function signAndSubmit(connection, caller, { lane, contract, call, payment }) {
+  const { chainId, account: sender, keys, genesis } = caller;
+  const nextOfLane = () => connection.json(`/v1/accounts/${sender}/lanes/${lane}`);
+  let next = await nextOfLane();
+  const draft = { sender, contract, call, resourceLimit: next.resourceLimit };
+  const offer =
+    genesis.economy && (await agreeOnFee(connection, genesis.economy, payment, { ...draft, signatures: keys.length }));
+  if (offer?.fee && payment.confirm) {
+    next = await nextOfLane(); // the user may have taken minutes
+  }
+  const validUntil = chooseValidUntil(next.validUntil, caller.now());
+  const transaction = await signTransaction(
+    { chainId, lane: next.lane, sequence: next.sequence, validUntil, ...draft, ...offer },
+    keys,
+  );
+  if (offer?.fee && payment.sponsor) {
+    transaction.sponsorSignatures = await payment.sponsor.sign({ ...transaction });
+  }
+  return submitUntilFinal(connection, transaction, { isNew: true });
+}
+
+/**
  * Sends a transaction once.
  * @param {Connection} connection
  * @param {SignedTransaction} transaction
  * @returns {Promise<FinalTransaction | null>} null while it is pending
  * @throws {LedgerError} with an `id` if it is final but has not succeeded
  */
-async function sendOnce(connection, { id, body, signatures }) {
-  const { status, detail, receipt } = await connection.json('/v1/transactions', { body, signatures });
+async function sendOnce(connection, { id, body, signatures, sponsorSignatures }) {
+  const { status, detail, receipt } = await connection.json('/v1/transactions', {
+    body,
+    signatures,
+    sponsorSignatures,
+  });
   connection.sawBlock(receipt?.height);
   if (status === 'SUCCEEDED') {
     return { id, status, receipt };

@@ -130,6 +130,9 @@ export const NL = {
   'problem.INDETERMINATE': 'Het is nog niet bekend of dit is gelukt. Zoek het op voordat u het opnieuw verstuurt.',
   'problem.NOT_FOUND': 'Deze node heeft dit niet.',
   'problem.NO_PROJECTION': 'Deze node houdt geen lijsten bij. De beheerder kan ze aanzetten.',
+  'problem.FEE_DECLINED': 'Er is niets ondertekend.',
+  'problem.FEE_TOO_LOW': 'De prijs is intussen gestegen. Er is niets betaald; probeer het opnieuw.',
+  'problem.INSUFFICIENT_FUNDS': 'Uw saldo is te laag voor de vergoeding.',
   'problem.QUOTA_EXCEEDED':
     'Het quotum van uw organisatie of account is op. Probeer het later opnieuw, of vraag om meer.',
   'problem.NOT_ADMITTED': 'Uw account is niet toegelaten. Vraag het een poortwachter.',
@@ -204,6 +207,10 @@ export const NL = {
   // Forms for calls and queries
   'form.smallestParts': 'in de kleinste delen, zoals centen',
   'form.send': 'Onderteken en verstuur',
+  'fee.offer': 'Deze opdracht kost hoogstens {max} {symbol}.',
+  'fee.hint': 'U betaalt alleen het verbruik, ook als de opdracht mislukt.',
+  'fee.pay': 'Ondertekenen en betalen',
+  'fee.decline': 'Annuleren',
   'form.ask': 'Vraag',
   'form.propose': 'Stel voor aan de bestuurders',
   'form.replaces': 'Een voorstel vervangt uw open voorstel, als u er een hebt.',
@@ -255,6 +262,8 @@ export const NL = {
 
   'transaction.outcome': 'Uitkomst',
   'transaction.sender': 'Ondertekend door',
+  'transaction.fee': 'Vergoeding',
+  'transaction.paidBy': '{amount} {symbol}, betaald door {payer}',
   'transaction.call': 'Opdracht: {name}',
   'transaction.parts': 'Opdrachten',
   'transaction.part': 'Opdracht {number}: {name}',

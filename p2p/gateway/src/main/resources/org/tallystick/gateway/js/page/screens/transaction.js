@@ -2,7 +2,7 @@
 import { stepEvent } from '../../client/orders.js';
 import { accountLink } from '../account-names.js';
 import { card, disclosure, el, facts, lines, link } from '../elements.js';
-import { blockLink, time } from '../formats.js';
+import { blockLink, number, time } from '../formats.js';
 import { title } from '../labels.js';
 import { proofCard } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
@@ -35,6 +35,12 @@ function answerOf({ call, result }) {
   return show(schema, type, result, { whole: true });
 }
 
+/** @param {Receipt} receipt */
+function feeOf({ fee }) {
+  const symbol = session.client.genesis.economy?.symbol;
+  return fee && phrase('transaction.paidBy', { amount: number(fee.amount), symbol, payer: accountLink(fee.payer) });
+}
+
 /** @param {FinalTransaction} transaction */
 function outcomeCard({ id, status, receipt }) {
   const { contract } = receipt.call;
@@ -43,6 +49,7 @@ function outcomeCard({ id, status, receipt }) {
     [t('transaction.outcome'), statusBadge(outcome === 'SUCCEEDED' ? 'good' : 'bad', outcome)],
     [t('common.time'), time(receipt.time)],
     [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
+    [t('transaction.fee'), feeOf(receipt)],
     [t('common.contract'), link(`contracts/${contract}`, contract)],
     [t('common.answer'), receipt.parts || stepEvent('StepFailed', receipt.events) ? null : answerOf(receipt)],
     [t('common.block'), blockLink(receipt.height)],
@@ -53,10 +60,10 @@ function outcomeCard({ id, status, receipt }) {
 
 /** @param {FinalTransaction} transaction */
 function transactionProofCard({ id, status, receipt }) {
-  const { sender, call, events, revert, revertedPart, height } = receipt;
+  const { sender, call, events, revert, revertedPart, fee, height } = receipt;
   const parts = receipt.parts?.map((part) => ({ call: part.call }));
   return proofCard(
-    { status, sender, call, parts, events, revert, revertedPart, height, time: receipt.time },
+    { status, sender, call, parts, events, revert, revertedPart, fee, height, time: receipt.time },
     () => session.client.proveTransaction(id),
     (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
   );

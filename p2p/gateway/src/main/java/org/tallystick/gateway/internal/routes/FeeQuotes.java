@@ -1,0 +1,109 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Rejection;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.internal.reply.Documents.FeeChoice;
+import org.tallystick.gateway.internal.reply.Documents.QuoteAnswer;
+import org.tallystick.gateway.internal.reply.Documents.QuoteRequest;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Transaction;
+import org.tallystick.schema.FieldType;
+
+/** Tells clients what their calls cost. A quote tries the call out, so it runs and is charged as a query. */
+final class FeeQuotes {
+    /** The signatures of a sponsor that an offer leaves room for. */
+    private static final int SPONSOR_SIGNATURES = 3;
+
+    private final Ledger ledger;
+
+    FeeQuotes(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    Route route() {
+        return Route.post("/v1/quotes")
+                .id("quote")
+                .summary("What an encoded call needs to offer as its fee; nothing on a ledger without fees")
+                .accepts(QuoteRequest.class)
+                .access(RouteAccess.CLIENT)
+                .on(RouteWorker.QUERIES)
+                .answerJson(QuoteAnswer.class, this::quote);
+    }
+
+    /** Where the handlers that call {@link #offer} run. */
+    RouteWorker workerOfDrafts() {
+        return ledger.genesis().economy().isPresent() ? RouteWorker.QUERIES : RouteWorker.BLOCKS;
+    }
+
+    private QuoteAnswer quote(AuthorizedRequest request) throws MalformedException {
+        Map<String, JsonNode> asked = request.takeJson().object(Set.of("sender", "contract", "call"));
+        return new QuoteAnswer(quote(
+                AccountId.fromHex(asked.get("sender").text()),
+                new ContractId(asked.get("contract").text()),
+                Bytes.fromHex(asked.get("call").text())));
+    }
+
+    private Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {
+        return ledger.genesis().economy().isEmpty()
+                ? Optional.empty()
+                : ledger.state().quote(sender, contract, call).join();
+    }
+
+    /**
+     * Completes a transaction with its fee and resource limit, if it needs a fee.
+     *
+     * @param choice a {@link FeeChoice}, or null
+     * @throws HttpProblem when it can cost more than the limit
+     */
+    Transaction offer(Transaction.Builder builder, JsonNode choice) throws MalformedException {
+        Transaction body = builder.build();
+        Optional<Fee.Quote> quote = quote(body.sender(), body.contract(), body.call());
+        if (quote.isEmpty()) {
+            return body;
+        }
+        Fee bound = boundOf(choice);
+        int ofSender = ledger.state()
+                .keys(body.sender())
+                .join()
+                .map(AccountRecord::threshold)
+                .orElse(1);
+        Fee.Quote sized = quote.get()
+                .forSigners(ofSender, bound.sponsor().isPresent() ? SPONSOR_SIGNATURES : 0, body.resourceLimit());
+        Fee fee = sized.offer(bound)
+                .orElseThrow(() -> new HttpProblem(
+                        HttpStatus.UNPROCESSABLE_CONTENT,
+                        Rejection.Reason.FEE_TOO_LOW.name(),
+                        "the call can cost " + sized.least(bound.tip()) + ", above the limit of " + bound.max()
+                                + "; raise fee.limit, or wait for a lower price"));
+        return builder.resourceLimit(sized.resourceLimit()).fee(fee).build();
+    }
+
+    private Fee boundOf(JsonNode choice) throws MalformedException {
+        Map<String, JsonNode> chosen = DraftRoutes.members(choice, Set.of(), Set.of("limit", "tip", "sponsor"));
+        JsonNode sponsor = chosen.get("sponsor");
+        return new Fee(
+                chosen.containsKey("limit")
+                        ? amount(chosen.get("limit"))
+                        : ledger.genesis().economy().orElseThrow().defaultFeeLimit(),
+                chosen.containsKey("tip") ? amount(chosen.get("tip")).units() : 0,
+                sponsor == null ? Optional.empty() : Optional.of(AccountId.fromHex(sponsor.text())));
+    }
+
+    private static Amount amount(JsonNode json) throws MalformedException {
+        return (Amount) JsonValueReader.read(FieldType.Basic.AMOUNT, json);
+    }
+}

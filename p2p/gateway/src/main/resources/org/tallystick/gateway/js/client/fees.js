@@ -1,0 +1,93 @@
+// What a transaction offers on a ledger with fees. A gateway's quote can never raise an offer above the user's limit.
+import { fromHex, tag, toHex } from './bytes.js';
+import { readTransaction } from './claims.js';
+import { check } from './errors.js';
+import { signWithAll } from './keys.js';
+
+/** @import { Connection } from './connection.js' */
+/** @import { Economy } from './genesis.js' */
+/** @import { Key, KeyData } from './keys.js' */
+/** @import { SignedTransaction, TransactionBody } from './signing.js' */
+
+/**
+ * How a client pays. Amounts are in the token's smallest units.
+ * @typedef {object} Payment
+ * @property {number | bigint | string} [limit] the most for one transaction; by default ten million units at the least
+ *   price of the genesis
+ * @property {number | bigint | string} [tip] for each unit, to go before lower tips
+ * @property {{account: string, sign: (transaction: SignedTransaction) => Promise<string[]>}} [sponsor] pays in place of
+ *   the sender; `sign` fetches the result of its `signAsSponsor`
+ * @property {(offer: {max: bigint, symbol: string}) => Promise<boolean>} [confirm] is asked before each signature
+ */
+
+/** @typedef {Record<'basePrice' | 'resourceLimit' | 'sizeUnits' | 'signatureUnits', string>} Quote */
+
+const UNITS_OF_DEFAULT_LIMIT = 10_000_000n;
+
+/** The signatures of a sponsor that an offer leaves room for. */
+const SPONSOR_SIGNATURES = 3n;
+
+/**
+ * @param {bigint} first
+ * @param {bigint} second
+ */
+function smaller(first, second) {
+  return first < second ? first : second;
+}
+
+/**
+ * The fee and the resource limit for a quote. The fee lasts while the base price doubles, as far as the limit allows.
+ * @param {Quote} quote
+ * @param {Economy} economy
+ * @param {Payment} payment
+ * @param {{signatures: number, maxResourceLimit: number | bigint | string}} transaction
+ * @throws {LedgerError} FEE_TOO_LOW if the present price is above the limit
+ */
+export function offerFor(quote, economy, { limit, tip = 0, sponsor }, { signatures, maxResourceLimit }) {
+  const bound = BigInt(limit ?? BigInt(economy.minPrice) * UNITS_OF_DEFAULT_LIMIT);
+  const ofSender = BigInt(signatures - 1) * BigInt(quote.signatureUnits);
+  const ofSponsor = sponsor ? SPONSOR_SIGNATURES * BigInt(quote.signatureUnits) : 0n;
+  const resourceLimit = smaller(BigInt(maxResourceLimit), BigInt(quote.resourceLimit) + ofSender);
+  const units = resourceLimit + BigInt(quote.sizeUnits) + ofSender + ofSponsor;
+  const least = units * (BigInt(quote.basePrice) + BigInt(tip));
+  check(least <= bound, `the call can cost ${least}, above this client's limit of ${bound}`, 'FEE_TOO_LOW');
+  const max = smaller(bound, least + units * BigInt(quote.basePrice));
+  return { resourceLimit, fee: { max, tip, sponsor: sponsor?.account } };
+}
+
+/**
+ * Asks for a quote, and for the user's consent.
+ * @param {Connection} connection
+ * @param {Economy} economy
+ * @param {Payment} payment
+ * @param {Pick<TransactionBody, 'sender' | 'contract' | 'call' | 'resourceLimit'> & {signatures: number}} draft with
+ *   the ledger's highest resource limit
+ * @returns {Promise<Pick<TransactionBody, 'fee' | 'resourceLimit'>>} without a fee for a call that is free
+ * @throws {LedgerError} FEE_TOO_LOW, FEE_DECLINED, or that of the request
+ */
+export async function agreeOnFee(connection, economy, payment, { sender, contract, call, resourceLimit, signatures }) {
+  const { quote } = await connection.json('/v1/quotes', { sender, contract, call: toHex(call) });
+  if (!quote) {
+    return { resourceLimit };
+  }
+  const offer = offerFor(quote, economy, payment, { signatures, maxResourceLimit: resourceLimit });
+  const isAgreed = (await payment.confirm?.({ max: offer.fee.max, symbol: economy.symbol })) ?? true;
+  check(isAgreed, 'the fee was declined, and nothing was signed', 'FEE_DECLINED');
+  return offer;
+}
+
+/**
+ * Agrees to pay for a transaction, once and at most its `fee.max`.
+ * @param {Pick<SignedTransaction, 'body'>} transaction
+ * @param {readonly (Key | KeyData)[]} keys of the sponsor
+ * @param {(body: Awaited<ReturnType<typeof readTransaction>>) => boolean | Promise<boolean>} accepts decides by what
+ *   will be signed: look at least at `chainId`, `fee.sponsor` and `fee.max`
+ * @returns {Promise<string[]>} its `sponsorSignatures`
+ * @throws {LedgerError} FEE_DECLINED
+ */
+export async function signAsSponsor(transaction, keys, accepts) {
+  const body = await readTransaction(fromHex(transaction.body));
+  const message = [tag('spons'), body.chainId, body.id];
+  check(body.fee?.sponsor && (await accepts(body)), 'the sponsor does not pay for this transaction', 'FEE_DECLINED');
+  return signWithAll(keys, message);
+}

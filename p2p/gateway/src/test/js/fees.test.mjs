@@ -1,0 +1,33 @@
+// What the client offers for a quote, and what a sponsor signs.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { offerFor } from '#gateway/js/client/fees.js';
+import { signAsSponsor, signTransaction } from '#gateway/tallystick.js';
+import { KEY_A, KEY_B, hashOfBytes } from './vectors.mjs';
+
+const ECONOMY = { symbol: 'TLY', minPrice: '2' };
+const QUOTE = { basePrice: '3', resourceLimit: '1500', sizeUnits: '500', signatureUnits: '100' };
+const SIZE = { signatures: 1, maxResourceLimit: '1000000' };
+
+test('an offer lasts while the base price doubles, within the limit', () => {
+  assert.equal(offerFor(QUOTE, ECONOMY, { tip: 1 }, SIZE).fee.max, 2_000n * 7n);
+  assert.equal(offerFor(QUOTE, ECONOMY, { limit: 7_000 }, SIZE).fee.max, 7_000n);
+  assert.throws(() => offerFor(QUOTE, ECONOMY, { limit: 5_999 }, SIZE), { reason: 'FEE_TOO_LOW' });
+});
+
+test('a lying quote gets no more than the limit that follows from the genesis', () => {
+  assert.equal(offerFor({ ...QUOTE, basePrice: '10000' }, ECONOMY, {}, SIZE).fee.max, 20_000_000n);
+  assert.throws(() => offerFor({ ...QUOTE, basePrice: '10001' }, ECONOMY, {}, SIZE), { reason: 'FEE_TOO_LOW' });
+});
+
+test('a sponsor decides by the bytes that it signs', async () => {
+  const place = { chainId: hashOfBytes('01'), sender: KEY_A.account, lane: 0, sequence: 0, validUntil: 1 };
+  const fee = { max: 9_000, tip: 2, sponsor: KEY_B.account };
+  const asked = await signTransaction({ ...place, contract: 'token', call: Uint8Array.of(1), resourceLimit: 1, fee }, [
+    KEY_B,
+  ]);
+  const upTo = (/** @type {bigint} */ limit) => signAsSponsor(asked, [KEY_B], (body) => (body.fee?.max ?? 0n) <= limit);
+
+  await assert.rejects(upTo(8_999n), { reason: 'FEE_DECLINED' });
+  assert.notDeepEqual(await upTo(9_000n), asked.signatures, 'it is no signature of a sender');
+});
