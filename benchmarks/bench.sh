@@ -60,7 +60,7 @@ case "${1:-} ${2:-}" in
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab '* | 'mutants '*) flags='-Xmx1500m -XX:+UseParallelGC' ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
-'gateway '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
+'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
 'poll '*)
     . "$root/.ci/tools.sh"

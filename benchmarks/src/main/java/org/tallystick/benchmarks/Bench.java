@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
+import org.tallystick.benchmarks.flood.FloodCommand;
 import org.tallystick.benchmarks.gateway.GatewayBenchCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
@@ -46,6 +47,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             StartCommand.class,
             TenantsCommand.class,
             GatewayBenchCommand.class,
+            FloodCommand.class,
             PollBenchCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** An HTTP client that costs little beside the node, and can misbehave. */
-final class RawHttp implements AutoCloseable {
+public final class RawHttp implements AutoCloseable {
     private static final String CONTENT_LENGTH = "content-length: ";
 
     private final Socket socket;
@@ -30,7 +30,7 @@ final class RawHttp implements AutoCloseable {
     }
 
     /** Connects from the address {@code 127.0.0.from}. */
-    RawHttp(URI gateway, int from) throws IOException {
+    public RawHttp(URI gateway, int from) throws IOException {
         socket = new Socket(
                 InetAddress.getLoopbackAddress(),
                 gateway.getPort(),
@@ -68,7 +68,7 @@ final class RawHttp implements AutoCloseable {
     }
 
     /** Sends a request, and returns the body of the response. */
-    String ask(String request, String header, String json) throws IOException {
+    public String ask(String request, String header, String json) throws IOException {
         send(request, header, json);
         if (in == null) {
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));

@@ -1,5 +1,17 @@
 package org.tallystick.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -7,20 +19,8 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import org.tallystick.model.NodeId;
-import org.tallystick.crypto.PrivateKey;
-import org.junit.jupiter.api.Test;
 import org.tallystick.model.Validator;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
-
-import java.net.http.HttpResponse;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
@@ -31,15 +31,19 @@ class GatewayFeesTest extends GatewayFixture {
 
     private HttpResponse<String> prepare(PrivateKey sender, Map<String, Object> fee) {
         Object call = Map.of("symbol", "EUR", "to", RICH.toString(), "amount", "1");
-        return post("/v1/contracts/token/calls/Issue", Map.of("sender", Town.id(sender).toString(), "fee", fee, "call", call));
+        return post(
+                "/v1/contracts/token/calls/Issue",
+                Map.of("sender", Town.id(sender).toString(), "fee", fee, "call", call));
     }
 
     private static List<String> signatures(PrivateKey key, JsonNode message) {
-        return List.of(key.publicKey() + ":" + key.sign(Bytes.fromHex(message.asString()).toArray()).toHex());
+        return List.of(key.publicKey() + ":"
+                + key.sign(Bytes.fromHex(message.asString()).toArray()).toHex());
     }
 
     private HttpResponse<String> submit(PrivateKey sender, JsonNode prepared) {
-        Map<String, Object> submission = new HashMap<>(Map.of("body", prepared.get("body"), "signatures", signatures(sender, prepared.get("message"))));
+        Map<String, Object> submission = new HashMap<>(
+                Map.of("body", prepared.get("body"), "signatures", signatures(sender, prepared.get("message"))));
         if (prepared.get("fee").has("sponsorMessage")) {
             submission.put("sponsorSignatures", signatures(MUNICIPALITY, prepared.at("/fee/sponsorMessage")));
         }
@@ -48,22 +52,32 @@ class GatewayFeesTest extends GatewayFixture {
 
     @Test
     void aPreparedCallOffersAFeeWithinTheLimitAndItsReceiptShowsWhoPaid() {
-        open(Town.node(directory).genesis(Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
-                .validator(new Validator("Assen", Town.key(11).publicKey(), new NodeId(Town.key(10).publicKey())))
-                .governance(new Governance(List.of(new Governor("Assen", RICH, Town.key(12).publicKey())), 1, 1))
-                .economy(Economy.of("TLY", Map.of(RICH, Amount.of(1_000_000))))
-                .contract(new Grants().ref())
-                .build()));
+        open(Town.node(directory)
+                .genesis(Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
+                        .validator(new Validator(
+                                "Assen",
+                                Town.key(11).publicKey(),
+                                new NodeId(Town.key(10).publicKey())))
+                        .governance(new Governance(
+                                List.of(new Governor("Assen", RICH, Town.key(12).publicKey())), 1, 1))
+                        .economy(Economy.of("TLY", Map.of(RICH, Amount.of(1_000_000))))
+                        .contract(new Grants().ref())
+                        .build()));
 
         JsonNode own = json(prepare(MUNICIPALITY, Map.of()));
         JsonNode paid = json(submit(MUNICIPALITY, own)).at("/receipt/fee");
-        JsonNode sponsored = json(submit(FAMILY, json(prepare(FAMILY, Map.of("sponsor", RICH.toString(), "tip", "1")))));
+        JsonNode sponsored =
+                json(submit(FAMILY, json(prepare(FAMILY, Map.of("sponsor", RICH.toString(), "tip", "1")))));
 
-        assertThat(Long.parseLong(paid.get("amount").asString())).isBetween(1_000L, Long.parseLong(own.at("/fee/max").asString()));
+        assertThat(Long.parseLong(paid.get("amount").asString()))
+                .isBetween(1_000L, Long.parseLong(own.at("/fee/max").asString()));
         assertThat(sponsored.at("/receipt/fee/payer").asString()).isEqualTo(RICH.toString());
         assertThat(outcome(submit(FAMILY, json(prepare(FAMILY, Map.of()))))).isEqualTo("422 INSUFFICIENT_FUNDS");
         assertThat(outcome(prepare(MUNICIPALITY, Map.of("limit", "100")))).isEqualTo("422 FEE_TOO_LOW");
-        assertThat(prepare(MUNICIPALITY, Map.of("tip", "9".repeat(15))).statusCode()).isEqualTo(400);
-        assertThat(post("/v1/quotes", Map.of("sender", RICH.toString(), "contract", "No Name", "call", "")).statusCode()).isEqualTo(400);
+        assertThat(prepare(MUNICIPALITY, Map.of("tip", "9".repeat(15))).statusCode())
+                .isEqualTo(400);
+        assertThat(post("/v1/quotes", Map.of("sender", RICH.toString(), "contract", "No Name", "call", ""))
+                        .statusCode())
+                .isEqualTo(400);
     }
 }

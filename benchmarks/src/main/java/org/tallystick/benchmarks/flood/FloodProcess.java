@@ -1,0 +1,70 @@
+package org.tallystick.benchmarks.flood;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
+
+/** A running {@link FloodProgram}. For one thread. */
+final class FloodProcess implements AutoCloseable {
+    /** What the attackers have sent and used since they began. */
+    record Totals(long ofPeers, long ofClients, long bannedKeys, Duration cpu) {
+        static final Totals NONE = new Totals(0, 0, 0, Duration.ZERO);
+
+        /** These totals, and what was added between two others. */
+        Totals plus(Totals from, Totals to) {
+            return new Totals(
+                    ofPeers + to.ofPeers - from.ofPeers,
+                    ofClients + to.ofClients - from.ofClients,
+                    bannedKeys + to.bannedKeys - from.bannedKeys,
+                    cpu.plus(to.cpu).minus(from.cpu));
+        }
+    }
+
+    private final Process process;
+    private final Writer orders;
+    private final BufferedReader answers;
+
+    FloodProcess(Object... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1", // so that its compiler is done before the measurement begins
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FloodProgram.class.getName()));
+        Stream.of(arguments).map(String::valueOf).forEach(command::add);
+        process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        orders = process.outputWriter(StandardCharsets.UTF_8);
+        answers = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** Switches the flood on or off. */
+    Totals set(boolean isOn) throws IOException {
+        orders.write(isOn ? "on\n" : "off\n");
+        orders.flush();
+        String answer = answers.readLine();
+        if (answer == null) {
+            throw new IOException("the attackers' process has ended");
+        }
+        long[] counts =
+                Stream.of(answer.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+        return new Totals(counts[0], counts[1], counts[2], ProcessUsage.cpu(process.toHandle()));
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

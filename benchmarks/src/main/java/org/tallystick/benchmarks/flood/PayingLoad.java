@@ -1,0 +1,58 @@
+package org.tallystick.benchmarks.flood;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Clients that each send one transfer after another through a node, and pay for them. */
+final class PayingLoad implements AutoCloseable {
+    private final AtomicLong finals = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
+    private volatile boolean isRunning = true;
+
+    PayingLoad(Ledger node, List<Signer> keys, Hash asset) {
+        for (int i = 0; i < keys.size(); i++) {
+            AccountId next = AccountCodec.idOf(keys.get((i + 1) % keys.size()).publicKey());
+            send(node.account(keys.get(i)), new TokenContract.Transfer(asset, next, Amount.of(1)));
+        }
+    }
+
+    private void send(AccountClient client, TokenContract.Transfer transfer) {
+        client.call(transfer).thenAccept(CallResult::resultOrThrow).whenComplete((done, fault) -> {
+            if (isRunning && fault == null) {
+                finals.incrementAndGet();
+                send(client, transfer);
+            } else if (isRunning) {
+                failures.incrementAndGet();
+            }
+        });
+    }
+
+    /** The transfers a second that become final from now on, for some time. */
+    double rateDuring(Duration window) throws InterruptedException {
+        long before = finals.get();
+        long began = System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(window.toNanos());
+        return (finals.get() - before) * 1e9 / (System.nanoTime() - began);
+    }
+
+    /** The clients that have ended because a transfer did not succeed. */
+    long failures() {
+        return failures.get();
+    }
+
+    @Override
+    public void close() {
+        isRunning = false;
+    }
+}
