@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,8 @@ public final class FloodProgram {
     public static void main(String[] arguments) throws IOException {
         FloodProgram flood = new FloodProgram(Hash.fromHex(arguments[0]));
         NodeId victim = new NodeId(PublicKey.parse(arguments[1]));
-        InetSocketAddress address = new InetSocketAddress("127.0.0.1", Integer.parseInt(arguments[2]));
+        InetSocketAddress address =
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[2]));
         List<Shot> unfunded = flood.shots(TRANSACTIONS, Optional.empty());
         List<Shot> forged = flood.shots(TRANSACTIONS / 10, Optional.of(PublicKey.parse(arguments[4])));
         for (int i = 0; i < PEERS; i++) {

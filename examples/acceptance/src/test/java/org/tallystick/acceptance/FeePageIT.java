@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -40,7 +42,7 @@ class FeePageIT extends InBrowser {
         async () => {
           const { session } = await import('./parts.js');
           const { Key, connect, signAsSponsor } = await import('./tallystick.js');
-          const key = await Key.fromSeed(new Uint8Array(32).fill(77));
+          const key = await Key.fromSeed(new Uint8Array(32).fill(0x4d));
           const sign = asked => signAsSponsor(asked, [session.key], body => body.fee.max < 100000n);
           const issue = async payment => (await connect('.', { key, payment }))
             .call('token', 'Issue', { symbol: 'OWN', to: key.account, amount: '1' });
@@ -54,7 +56,8 @@ class FeePageIT extends InBrowser {
     @TempDir
     private Path directory;
 
-    private final HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+    private final HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0)
+            .reader(Town.id(PrivateKey.fromSeed(Bytes.fromHex("4d".repeat(32)).toArray())));
 
     private static Genesis openNetwork() {
         return Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
@@ -70,7 +73,7 @@ class FeePageIT extends InBrowser {
     }
 
     private Page signedIn() throws IOException {
-        Page page = visitor("en", 1_280, gateway.uri() + "#/key");
+        Page page = visitor("en", 1_280, gateway.uri().toString());
         page.setInputFiles(
                 "[type=file]",
                 Files.writeString(directory.resolve("key.pem"), MUNICIPALITY.toPem(SecretAccess.granted())));

@@ -38,6 +38,7 @@ class DocumentsTest {
             "run/change-a-contract.md",
             "run/members.md",
             "run/quotas.md",
+            "run/fees.md",
             "run/stop.md",
             "run/keeper.md",
             "run/found-a-network.md",

@@ -1,6 +1,7 @@
 package org.tallystick.internal.mempool;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -49,15 +50,25 @@ final class FeeScreen {
         return Optional.empty();
     }
 
-    /** Whether a peer's transaction can pay; one that cannot counts against the peer. */
-    boolean passes(NodeId from, EncodedTransaction transaction) {
+    /**
+     * Whether a peer's transaction is worth verifying. One that no block could hold counts against the peer; one that comes
+     * late, or finds no room, does not.
+     *
+     * @param further the mempool's other checks, made only if it can pay
+     */
+    boolean passes(NodeId from, EncodedTransaction transaction, Supplier<Optional<Rejection>> further) {
         BlockState head = chain.head();
         Transaction body = transaction.transaction().body();
         if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head) instanceof Charge.Refused)) {
-            return true;
+            Optional<Rejection> objection = further.get();
+            if (objection.isEmpty()
+                    || objection.get().isTransient()
+                    || objection.get().reason() == Rejection.Reason.SEQUENCE_USED) {
+                return objection.isEmpty();
+            }
         }
         if (!isValidator(from)) { // a race that an attacker stages must not cut off a validator
-            conduct.sentUnpaid(from, clock.steady());
+            conduct.sentUnpaid(from, transaction.size(), clock.steady());
         }
         return false;
     }

@@ -26,6 +26,7 @@ final class PeerConduct {
     static final int IGNORED_PER_REPORT = 128;
 
     private static final long MS_PER_UNPAID = 20;
+    private static final int BYTES_PER_UNPAID = 2_048;
     private static final long MUTED_MS = 1_000;
     private static final long FORGER_MUTED_MS = 60_000;
     private static final int MAX_PEERS = 1_024;
@@ -39,9 +40,10 @@ final class PeerConduct {
 
     private final Map<NodeId, Conduct> byPeer = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
-    synchronized void sentUnpaid(NodeId peer, long now) {
+    /** A large transaction counts as several, since reading it costs as much. */
+    synchronized void sentUnpaid(NodeId peer, int size, long now) {
         Conduct conduct = conductOf(peer);
-        conduct.spentUntil = Math.max(now, conduct.spentUntil) + MS_PER_UNPAID;
+        conduct.spentUntil = Math.max(now, conduct.spentUntil) + MS_PER_UNPAID * (1 + size / BYTES_PER_UNPAID);
         if (conduct.spentUntil - now > BURST * MS_PER_UNPAID) {
             conduct.mutedUntil = Math.max(conduct.mutedUntil, now + MUTED_MS);
         }

@@ -39,13 +39,11 @@ import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
-import org.tallystick.spi.transport.Topic;
 
 /** Admits transactions from the application and from peers, with the same checks for both. */
 public final class TransactionAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionAdmission.class);
     private static final int ROUNDS_TO_REMIND = 6;
-    private static final int MAX_BYTES_TO_SPREAD = 1 << 20;
 
     /** The one source of all nodes that are not admitted, of which a hybrid network has any number. */
     private static final Object STRANGERS = new Object();
@@ -297,12 +295,21 @@ public final class TransactionAdmission {
             peerNetwork.penalize(from, "a transaction with a wrong id");
             return Optional.empty();
         }
-        boolean wanted = (screen == null || screen.passes(from, transaction))
-                && mempool.find(claimedId).isEmpty()
-                && ((screen == null && !payers.hasMembers())
-                        || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
-                && checks.checkForm(transaction).isEmpty();
+        boolean wanted = mempool.find(claimedId).isEmpty() && isWorthVerifying(from, transaction);
         return wanted ? Optional.of(transaction) : Optional.empty();
+    }
+
+    private boolean isWorthVerifying(NodeId from, EncodedTransaction transaction) {
+        if (screen != null) {
+            return screen.passes(
+                    from, transaction, () -> objection(transaction).or(() -> checks.checkForm(transaction)));
+        }
+        return (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
+                && checks.checkForm(transaction).isEmpty();
+    }
+
+    private Optional<Rejection> objection(EncodedTransaction transaction) {
+        return mempool.objection(transaction, chain::head, clock.now(), clock.steady());
     }
 
     /** From the application, which gets the outcome. */
@@ -315,9 +322,7 @@ public final class TransactionAdmission {
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
-                Optional<Rejection> objection = screen == null
-                        ? Optional.empty()
-                        : mempool.objection(transaction, chain::head, clock.now(), clock.steady());
+                Optional<Rejection> objection = screen == null ? Optional.empty() : objection(transaction);
                 objection.ifPresent(rejection -> rejectOwn(transaction, payer, source, future, rejection));
                 return objection.isEmpty() ? Optional.of(transaction) : Optional.empty();
             }
@@ -481,20 +486,8 @@ public final class TransactionAdmission {
         }
     }
 
-    /** Pushes what is held to some nodes, up to a megabyte, of which each payer gets an equal part. */
+    /** Pushes what is held to some nodes, as far as a megabyte goes. */
     public void spreadHeld(List<NodeId> to) {
-        List<List<EncodedTransaction>> byPayer = mempool.candidates(2_000);
-        for (List<EncodedTransaction> ofPayer : byPayer) {
-            int room = MAX_BYTES_TO_SPREAD / byPayer.size();
-            for (int i = 0; i < ofPayer.size() && room > 0; i++) {
-                EncodedTransaction transaction = ofPayer.get(i);
-                room -= transaction.size();
-                peerNetwork.push(
-                        to,
-                        Topic.TRANSACTIONS,
-                        transaction.id(),
-                        transaction.bytes().toArray());
-            }
-        }
+        spreader.pushInShares(mempool.candidates(2_000), to);
     }
 }

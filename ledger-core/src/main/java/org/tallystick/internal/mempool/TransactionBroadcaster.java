@@ -22,6 +22,7 @@ import org.tallystick.spi.transport.Topic;
  */
 public final class TransactionBroadcaster {
     private static final int SMALL_VALIDATOR_SET = 8;
+    private static final int MAX_BYTES_TO_SPREAD = 1 << 20;
 
     /**
      * What was sent to all validators is nearly always final within this time, so that it need not be announced. One that
@@ -99,6 +100,22 @@ public final class TransactionBroadcaster {
     void passOn(NodeId from, EncodedTransaction transaction) {
         List<NodeId> validators = otherValidators();
         announce(transaction, validators.size() <= SMALL_VALIDATOR_SET && validators.contains(from));
+    }
+
+    /** Pushes the transactions of some payers, up to a megabyte, of which each payer gets an equal part. */
+    void pushInShares(List<List<EncodedTransaction>> byPayer, List<NodeId> to) {
+        for (List<EncodedTransaction> ofPayer : byPayer) {
+            int room = MAX_BYTES_TO_SPREAD / byPayer.size();
+            for (int i = 0; i < ofPayer.size() && room > 0; i++) {
+                EncodedTransaction transaction = ofPayer.get(i);
+                room -= transaction.size();
+                peerNetwork.push(
+                        to,
+                        Topic.TRANSACTIONS,
+                        transaction.id(),
+                        transaction.bytes().toArray());
+            }
+        }
     }
 
     private void announce(EncodedTransaction transaction, boolean isPushedToAll) {

@@ -17,14 +17,14 @@ class PeerConductTest {
 
     @Test
     void anHonestRaceCostsAPeerNothing() {
-        IntStream.range(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 0));
+        IntStream.range(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 300, 0));
 
         assertThat(conduct.treat(PEER, 0)).isEqualTo(Treatment.READ);
     }
 
     @Test
     void aFloodIsMutedForASecondAndReportedIfItGoesOn() {
-        IntStream.rangeClosed(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 0));
+        IntStream.rangeClosed(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 300, 0));
 
         assertThat(Stream.generate(() -> conduct.treat(PEER, 999)).limit(PeerConduct.IGNORED_PER_REPORT))
                 .doesNotContain(Treatment.READ)
@@ -39,5 +39,12 @@ class PeerConductTest {
 
         assertThat(conduct.treat(PEER, 59_999)).isEqualTo(Treatment.REPORT);
         assertThat(conduct.treat(PEER, 60_000)).isEqualTo(Treatment.READ);
+    }
+
+    @Test
+    void aFewLargeTransactionsUseUpTheBudget() {
+        IntStream.range(0, 4).forEach(unpaid -> conduct.sentUnpaid(PEER, 1 << 20, 0));
+
+        assertThat(conduct.treat(PEER, 0)).isEqualTo(Treatment.IGNORE);
     }
 }
