@@ -20,6 +20,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -38,6 +39,7 @@ import org.tallystick.node.SettingException;
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
+@Conditional(TenantsAutoConfiguration.IsSingleLedger.class)
 @Import({
     ContractBeans.class,
     ContractReleases.class,
@@ -48,13 +50,18 @@ import org.tallystick.node.SettingException;
     LedgerListeners.class,
     LedgerHealth.ForBoot3.class,
     LedgerHealth.ForBoot4.class,
-    LedgerMeters.class
+    LedgerMeters.OfLedger.class
 })
 public final class LedgerAutoConfiguration {
     private static final String PREFIX = "tallystick.";
 
     @Bean
     NodeSettings ledgerSettings(Environment environment) {
+        return settingsIn(environment, Map.of());
+    }
+
+    /** The settings that the properties give, over some values that replace their presets. */
+    static NodeSettings settingsIn(Environment environment, Map<Setting, String> defaults) {
         List<Setting> all = Stream.of(Setting.values())
                 .filter(setting -> !setting.isOfProgram())
                 .toList();
@@ -62,6 +69,7 @@ public final class LedgerAutoConfiguration {
                 .map(PREFIX::concat)
                 .collect(Collectors.toCollection(ArrayList::new));
         Map<Setting, String> given = new EnumMap<>(Setting.class);
+        given.putAll(defaults);
         Binder binder = Binder.get(environment);
         for (Setting setting : all) {
             binder.bind(PREFIX + setting.key(), Bindable.listOf(String.class))

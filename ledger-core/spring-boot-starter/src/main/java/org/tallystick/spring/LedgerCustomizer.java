@@ -7,4 +7,9 @@ import org.tallystick.api.LedgerBuilder;
 public interface LedgerCustomizer {
     /** Called once, after the properties have been applied. */
     void customize(LedgerBuilder builder);
+
+    /** With {@code tallystick.tenants=true}: called each time before a tenant opens, for several at once. */
+    default void customize(String tenant, LedgerBuilder builder) {
+        customize(builder);
+    }
 }

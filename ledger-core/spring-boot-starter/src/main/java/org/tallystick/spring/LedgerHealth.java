@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -8,9 +9,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.node.NodeHost;
 
-/** The health indicators {@code ledger} and {@code ledgerLiveness}, whose interface has moved in Spring Boot 4. */
+/** The health indicators {@code ledger}, {@code ledgerLiveness} and {@code tenants}, whose interface has moved in Spring Boot 4. */
 record LedgerHealth(String status, Map<String, Object> details) {
+    private static final int MAX_NAMED_TENANTS = 20;
+
     static LedgerHealth readiness(Ledger ledger, LedgerListeners listeners) {
         Health health = ledger.health();
         Map<String, Object> details = new LinkedHashMap<>();
@@ -31,6 +35,45 @@ record LedgerHealth(String status, Map<String, Object> details) {
     static LedgerHealth liveness(Ledger ledger) {
         Health health = ledger.health();
         return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.code()));
+    }
+
+    /** A host stays up while single tenants fail: taking it out of service would harm the others. */
+    static LedgerHealth ofHost(NodeHost host) {
+        List<NodeHost.Tenant> all = host.tenants();
+        List<NodeHost.Tenant> troubled =
+                all.stream().filter(NodeHost.Tenant::needsAttention).toList();
+        Map<String, String> named = new LinkedHashMap<>();
+        troubled.stream().limit(MAX_NAMED_TENANTS).forEach(tenant -> named.put(tenant.name(), tenant.describe()));
+        return new LedgerHealth(
+                "UP",
+                Map.of(
+                        "tenants",
+                        all.size(),
+                        "troubled",
+                        troubled.size(),
+                        "problems",
+                        named,
+                        "warnings",
+                        host.warnings()));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    static class OfHostForBoot3 {
+        @Bean
+        org.springframework.boot.actuate.health.HealthIndicator tenantsHealthIndicator(NodeHost host) {
+            return () -> ForBoot3.of(ofHost(host));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    @ConditionalOnMissingClass("org.springframework.boot.actuate.health.HealthIndicator")
+    static class OfHostForBoot4 {
+        @Bean
+        org.springframework.boot.health.contributor.HealthIndicator tenantsHealthIndicator(NodeHost host) {
+            return () -> ForBoot4.of(ofHost(host));
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

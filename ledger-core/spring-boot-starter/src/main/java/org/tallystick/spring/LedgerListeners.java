@@ -155,9 +155,11 @@ final class LedgerListeners implements SmartLifecycle {
     }
 
     private boolean hasListeners(Class<?> type) {
-        return type != null
-                && !isOfSpring(type)
-                && listening.computeIfAbsent(type, unused -> !listenersOf(type).isEmpty());
+        return type != null && listening.computeIfAbsent(type, LedgerListeners::declaresListeners);
+    }
+
+    static boolean declaresListeners(Class<?> type) {
+        return !isOfSpring(type) && !listenersOf(type).isEmpty();
     }
 
     /** Spring's samples, and applications that began as one, have components in its packages. */

@@ -17,18 +17,17 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.SmartLifecycle;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.node.NodeHost;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** The node's figures in Micrometer, read every five seconds. Meters come and go with validators, and all go with the node. */
-@ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
-final class LedgerMeters implements SmartLifecycle {
+/** Figures in Micrometer, read every five seconds. Meters come and go with validators and tenants, and all go at the end. */
+abstract class LedgerMeters implements SmartLifecycle {
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
-    private final Ledger ledger;
-    private final LedgerListeners listeners;
     private final ObjectProvider<MeterRegistry> registries;
     private final Map<SeriesKey, Meter> meters = new HashMap<>();
     private volatile Map<SeriesKey, Metrics.Series> figures = Map.of();
@@ -42,10 +41,66 @@ final class LedgerMeters implements SmartLifecycle {
         }
     }
 
-    LedgerMeters(Ledger ledger, LedgerListeners listeners, ObjectProvider<MeterRegistry> registries) {
-        this.ledger = ledger;
-        this.listeners = listeners;
+    /** Those of a single node. */
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
+    static final class OfLedger extends LedgerMeters {
+        private final Ledger ledger;
+        private final LedgerListeners listeners;
+
+        OfLedger(Ledger ledger, LedgerListeners listeners, ObjectProvider<MeterRegistry> registries) {
+            super(registries);
+            this.ledger = ledger;
+            this.listeners = listeners;
+        }
+
+        @Override
+        List<Metrics.Series> series() {
+            List<Metrics.Series> all =
+                    new ArrayList<>(ledger.operations().metrics().series());
+            all.add(gauge(
+                    "tallystick_listeners_failing",
+                    "Listeners whose last attempt failed",
+                    Map.of(),
+                    listeners.failing().size()));
+            return all;
+        }
+    }
+
+    /** Those of a host, and only two for each tenant: all figures of hundreds would swamp a registry. */
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
+    static final class OfHost extends LedgerMeters {
+        private final NodeHost host;
+
+        OfHost(NodeHost host, ObjectProvider<MeterRegistry> registries) {
+            super(registries);
+            this.host = host;
+        }
+
+        @Override
+        List<Metrics.Series> series() {
+            List<Metrics.Series> all = new ArrayList<>(host.metrics());
+            for (NodeHost.Tenant tenant : host.tenants()) {
+                Map<String, String> labels = Map.of("ledger", tenant.name());
+                boolean isReady = tenant.health().filter(Health::isRunning).isPresent();
+                all.add(gauge("tallystick_ready", "1 when calls can become final", labels, isReady ? 1 : 0));
+                host.ledger(tenant.name())
+                        .map(ledger -> (double) ledger.head().height())
+                        .ifPresent(height -> all.add(
+                                gauge("tallystick_block_height", "Height of the last final block", labels, height)));
+            }
+            return all;
+        }
+    }
+
+    private LedgerMeters(ObjectProvider<MeterRegistry> registries) {
         this.registries = registries;
+    }
+
+    /** The figures now. */
+    abstract List<Metrics.Series> series();
+
+    private static Metrics.Series gauge(String family, String help, Map<String, String> labels, double value) {
+        return new Metrics.Series(family, Metrics.MetricType.GAUGE, help, "", labels, value);
     }
 
     @Override
@@ -59,15 +114,7 @@ final class LedgerMeters implements SmartLifecycle {
 
     private void read() {
         timer.schedule(READ_INTERVAL, this::read);
-        List<Metrics.Series> all = new ArrayList<>(ledger.operations().metrics().series());
-        all.add(new Metrics.Series(
-                "tallystick_listeners_failing",
-                Metrics.MetricType.GAUGE,
-                "Listeners whose last attempt failed",
-                "",
-                Map.of(),
-                listeners.failing().size()));
-        publish(all);
+        publish(series());
     }
 
     /** Replaces the figures, removes the meters of series that are gone, and registers those of new ones. */
