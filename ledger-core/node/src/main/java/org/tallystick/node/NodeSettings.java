@@ -439,7 +439,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** The account whose approval of a release is this node's consent; empty for a host that has no account. */
-    private Optional<AccountId> governor() {
+    Optional<AccountId> governor() {
         for (Setting setting : List.of(Setting.GOVERNOR, Setting.ACCOUNT_ID)) {
             if (!text(setting).isEmpty()) {
                 return Optional.of(read(setting, AccountId::fromHex));

@@ -44,7 +44,7 @@ final class SharedResources implements AutoCloseable {
                 settings.identity().nodeId().key().encoded());
         this.threads = LedgerHost.of(limits(settings));
         try {
-            this.peers = new NetworkSettings(settings).listener().openPort();
+            this.peers = new NetworkSettings(settings).listener().openPort(threads.newRuntime("tallystick-peers"));
         } catch (RuntimeException e) {
             threads.close();
             throw e;

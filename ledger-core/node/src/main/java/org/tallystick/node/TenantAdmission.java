@@ -15,9 +15,11 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.LedgerTemplate.Member;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.FirstRoles;
 import org.tallystick.node.internal.tenant.PodSet;
@@ -41,6 +43,7 @@ record TenantAdmission(
         List<Member> chosen = template.chosen(founders);
         List<AccessContract.Grant> grants = template.grants(founders);
         Member own = ownAmong(chosen);
+        requireOwnGovernor(own);
         List<String> peers = chosen.stream()
                 .filter(founder -> !founder.equals(own))
                 .flatMap(founder -> founder.peers().stream())
@@ -61,6 +64,25 @@ record TenantAdmission(
                 .orElseThrow(() -> new LedgerException("none of the founders "
                         + founders.stream().map(Member::name).toList()
                         + " has this host's keys in the template; name your own organisation too, and check its card"));
+    }
+
+    /** The author of a template could otherwise keep this organisation's vote, or its part in a recovery, for itself. */
+    private void requireOwnGovernor(Member own) {
+        Path card = host.file(MemberCard.FILE);
+        try {
+            Governor listed = own.governor();
+            boolean hasOtherAccount = host.governor()
+                    .filter(account -> !account.equals(listed.account()))
+                    .isPresent();
+            boolean hasOtherKey = Files.exists(card)
+                    && !MemberCard.read(card).governor().recoveryKey().equals(listed.recoveryKey());
+            if (hasOtherAccount || hasOtherKey) {
+                throw new LedgerException("the template gives " + own.name()
+                        + " another account or recovery key than this host has; compare it with your card");
+            }
+        } catch (IOException e) {
+            throw new LedgerException(card + " cannot be read: " + e, e);
+        }
     }
 
     Hash add(String name, Genesis genesis, Map<String, String> settings, Contents further) {
@@ -97,10 +119,12 @@ record TenantAdmission(
         Optional<String> obstacle = tenants.register().obstacleTo(wanted);
         if (obstacle.isPresent()) {
             throw new LedgerException(obstacle.get());
+        } else if (tenants.register().named(wanted.name()).isPresent()) {
+            throw new LedgerException(wanted.name() + " is moving to another host");
         }
         long generation;
         try {
-            if (tenants.register().named(wanted.name()).isEmpty() && isAdopted(wanted, genesis)) {
+            if (isAdopted(wanted, genesis)) {
                 tenants.files().discardDraft(wanted);
             } else {
                 Path draft = tenants.files().newDraft(wanted);
@@ -112,7 +136,7 @@ record TenantAdmission(
             tenants.files().discardDraft(wanted);
             throw e;
         }
-        tenants.register().admit(wanted.in(Stage.HERE, generation, wanted.holder()));
+        tenants.admit(wanted.in(Stage.HERE, generation, wanted.holder()));
     }
 
     /** Whether the operator has put the directory of a stopped node of this ledger in the tenant's place. */

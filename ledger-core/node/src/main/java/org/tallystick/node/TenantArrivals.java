@@ -92,7 +92,7 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
             }
             removeEarlierCopy(slot);
             receive(request, connection);
-            register().admit(sent.in(Stage.HERE, sent.generation(), register().self()));
+            tenants.admit(sent.in(Stage.HERE, sent.generation(), register().self()));
             LOG.info("The tenant {} has arrived from the host {}.", sent.name(), connection.peerId());
             open(slot);
             return Answer.of(Verdict.ACCEPTED, "");

@@ -80,6 +80,16 @@ final class Tenants {
         }
     }
 
+    /** Writes the first record of a tenant whose draft is complete. The caller holds the lock. */
+    void admit(TenantRecord tenant) throws IOException {
+        try {
+            register.admit(tenant);
+        } catch (LedgerException refused) { // after a failed write the draft stays, since the record may exist
+            files.discardDraft(tenant);
+            throw refused;
+        }
+    }
+
     /** Whether {@link #settle}, or a hand-over, has nothing to do. */
     boolean isSettled(TenantRecord tenant) {
         TenantSlot slot = slot(tenant.name());

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeHost.State;
 import org.tallystick.node.internal.tenant.FileTrees;
@@ -99,6 +101,18 @@ class NodeHostTest {
         assertThatThrownBy(() -> us.host.suspend("../delft")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> NodeHost.builder(us.settings).open()).hasMessageContaining("another host runs in");
         assertThat(us.names()).containsExactly("delft");
+    }
+
+    @Test
+    void aTemplateThatGivesThisOrganisationsVoteToAnotherAccountIsRefused() {
+        LedgerTemplate.Member own = us.member("us");
+        Governor usurper =
+                new Governor("us", new AccountId(Hash.ZERO), own.governor().recoveryKey());
+        var forged = List.of(new LedgerTemplate.Member(own.validator(), usurper, List.of()));
+
+        assertThatThrownBy(() -> us.foundAlone("urk", new LedgerTemplate(template.model(), forged, List.of())))
+                .hasMessageContaining("another account or recovery key");
+        assertThat(us.host.tenants()).isEmpty();
     }
 
     @Test

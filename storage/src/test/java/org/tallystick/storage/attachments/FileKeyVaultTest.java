@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.testkit.store.AbstractKeyVaultContractTest;
 
@@ -26,6 +28,19 @@ class FileKeyVaultTest extends AbstractKeyVaultContractTest {
     @Override
     protected KeyVault newVault() {
         return FileKeyVault.at(file(), "passphrase".toCharArray());
+    }
+
+    @Test
+    void vaults_that_share_a_passphrase_keep_keys_of_their_own_and_open_alone() throws IOException {
+        var vaults = FileKeyVault.sharing("passphrase".toCharArray(), Bytes.utf8("owner"));
+        vaults.apply(file()).replace(ROOT);
+        vaults.apply(home.resolve("other")).replace(new byte[ROOT.length]);
+
+        assertThat(newVault().root().orElseThrow()).isEqualTo(ROOT);
+        assertThat(vaults.apply(home.resolve("other")).root().orElseThrow()).containsOnly(0);
+        assertThat(Files.readAllBytes(file()))
+                .as("the salt, for which the key is derived once")
+                .startsWith(Arrays.copyOf(Files.readAllBytes(home.resolve("other")), 16));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -54,11 +55,12 @@ public final class TenantArchive {
     private void list(String prefix) throws IOException {
         for (String name : FileTrees.namesIn(directory.resolve(prefix))) {
             Path path = directory.resolve(prefix + name);
-            if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
-                continue; // only while the tenant runs, when the size is estimated
+            BasicFileAttributes found;
+            try {
+                found = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            } catch (NoSuchFileException e) {
+                continue; // only while the tenant runs, when its size is estimated
             }
-            BasicFileAttributes found =
-                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (found.isSymbolicLink()) {
                 throw new IOException(path + " is a link; put its target in its place");
             } else if (found.isDirectory()) {

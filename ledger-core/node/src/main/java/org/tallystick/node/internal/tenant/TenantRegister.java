@@ -20,6 +20,7 @@ import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.p2p.PeerPort;
 import org.tallystick.spi.storage.StorageException;
 
 /**
@@ -28,7 +29,7 @@ import org.tallystick.spi.storage.StorageException;
  */
 public final class TenantRegister implements AutoCloseable {
     /** The most tenants of one host. */
-    public static final int MAX_TENANTS = 10_000;
+    public static final int MAX_TENANTS = PeerPort.MAX_LEDGERS;
 
     private static final int ID_BYTES = 8;
     private static final String SUFFIX = ".json";

@@ -1,0 +1,253 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.node.TestHost.patiently;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.model.Hash;
+import org.tallystick.node.LedgerTemplate.Role;
+import org.tallystick.node.NodeHost.State;
+import org.tallystick.node.internal.tenant.HostRef;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+
+/**
+ * Two hosts of one organisation, and the host of another. A ledger of the two organisations needs the votes of both for each block,
+ * so a final call shows that no vote was forgotten.
+ */
+@Timeout(400)
+class TenantMovesIT {
+    private static final long MORE_THAN_A_HANDSHAKE = 20_000;
+
+    @TempDir
+    private static Path directory;
+
+    private static TestHost one;
+    private static TestHost two;
+    private static TestHost them;
+    private static LedgerTemplate template;
+
+    public static final class Letters extends RecordContract {
+        @Personal("post")
+        public record Letter(String text) {}
+
+        public record Send(Attachment<Letter> letter) implements Call<Hash> {}
+
+        public Letters() {
+            super("letters", 1);
+            call(Send.class, (send, context) -> send.letter().commitment());
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        one = TestHost.withNewKeys(directory.resolve("one"), Map.of());
+        two = one.sibling(directory.resolve("two"), Map.of());
+        them = TestHost.withNewKeys(directory.resolve("them"), Map.of());
+        for (TestHost host : List.of(one, two, them)) {
+            host.options = builder -> builder.contract(new Letters());
+            host.start();
+        }
+        template = new LedgerTemplate(
+                NodeSettings.alone(
+                        one.settings.identity(), one.settings.account().publicKey(), List.of(new Letters())),
+                List.of(one.member("us"), them.member("them", them.host.listenAddress())),
+                List.of(Role.ofEachFounder("controller")));
+    }
+
+    @AfterAll
+    static void stop() {
+        List.of(one, two, them).forEach(TestHost::close);
+    }
+
+    private static String addressOf(TestHost host) {
+        return host.host.moveAddress().orElseThrow();
+    }
+
+    private static Optional<State> state(TestHost host, String name) {
+        return host.host.tenant(name).map(NodeHost.Tenant::state);
+    }
+
+    /** Founds a ledger, and waits for its first roles. */
+    private static void found(String name, TestHost... founders) {
+        List<String> names = List.of("us", "them").subList(0, founders.length);
+        for (TestHost founder : founders) {
+            founder.host.found(name, template, names, Map.of());
+        }
+        patiently()
+                .until(() -> one.running(name)
+                                .query(new AccessContract.HoldersOf("controller", Optional.empty()))
+                                .join()
+                                .size()
+                        == founders.length);
+    }
+
+    @Test
+    void aValidatorVotesOnAfterAMoveThereAndBackAndAfterARestore() {
+        found("pair", one, them);
+        Path backup = directory.resolve("pair.backup");
+        one.running("pair").operations().backup(backup).join();
+        long before = one.write("pair");
+
+        one.host.move("pair", addressOf(two));
+        assertThat(one.directoryOf("pair")).doesNotExist();
+        assertThat(two.write("pair")).isGreaterThan(before);
+        assertThatThrownBy(() -> one.host.found("pair", template, List.of("us", "them"), Map.of()))
+                .hasMessageContaining("has moved to");
+
+        two.host.move("pair", addressOf(one));
+        long back = one.write("pair");
+        one.host.restore("pair", backup);
+        patiently().until(() -> one.running("pair").head().height() >= back);
+        assertThat(one.write("pair")).isGreaterThan(back);
+        assertThat(one.running("pair").config().epoch()).isZero();
+        assertThat(them.running("pair").governance().evidence()).isEmpty();
+    }
+
+    @Test
+    void attachmentsMoveWithTheirKeysAndAreDestroyedWithThem() {
+        found("post", one);
+        Ledger ledger = one.running("post");
+        AccountClient controller = one.settings.client(ledger);
+        DataClass post = new DataClass("us", "post");
+        ReadGrant reading = new ReadGrant("controller", "test", ledger.now().plus(Duration.ofDays(1)));
+        controller
+                .call(new SetClass(post, 1, 0, List.of(ledger.nodeId().key())))
+                .join()
+                .resultOrThrow();
+        controller.call(new AllowReading(post, reading)).join().resultOrThrow();
+        Letters.Letter letter = new Letters.Letter("Dear reader");
+        Hash id =
+                controller.call(new Letters.Send(Attachment.of(letter))).join().resultOrThrow();
+
+        one.host.move("post", addressOf(two));
+
+        patiently()
+                .ignoreExceptions()
+                .until(() -> two.running("post")
+                        .attachments()
+                        .read(id, two.account(), "test")
+                        .as(Letters.Letter.class)
+                        .equals(letter));
+        two.host.destroy("post");
+        assertThat(two.directoryOf("post")).doesNotExist();
+    }
+
+    @Test
+    void aTransferThatBreaksOffLeavesTheTenantClosedUntilItIsFinished() throws IOException {
+        found("cut", one, them);
+        long before = one.write("cut");
+        try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
+            proxy.cuts = bytes -> bytes > MORE_THAN_A_HANDSHAKE;
+            assertThatThrownBy(() -> one.host.move("cut", proxy.address())).hasMessageContaining("stays closed");
+            one.restart();
+            two.restart();
+
+            assertThat(state(one, "cut")).contains(State.MOVING);
+            assertThat(one.host.ledger("cut")).isEmpty();
+            assertThat(state(two, "cut")).isEmpty();
+            assertThatThrownBy(() -> one.host.resume("cut")).hasMessageContaining("It is moving");
+            proxy.cuts = bytes -> false;
+            patiently().until(() -> state(one, "cut").isEmpty());
+        }
+        assertThat(two.write("cut")).isGreaterThan(before);
+    }
+
+    /** Returns the height that the tenant has reached at its receiver. */
+    private static long moveAndLoseTheAnswer(String name, CuttingProxy proxy) {
+        found(name, one, them);
+        proxy.cuts = bytes -> state(two, name).isPresent();
+        assertThatThrownBy(() -> one.host.move(name, proxy.address())).hasMessageContaining("stays closed");
+        proxy.cuts = bytes -> true;
+        assertThat(one.host.ledger(name)).isEmpty();
+        return two.write(name);
+    }
+
+    @Test
+    void aRepeatedHandOverBringsNothingBackEvenAfterTheReceiverHasDestroyedIt() throws IOException {
+        try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
+            moveAndLoseTheAnswer("twice", proxy);
+            two.host.destroy("twice");
+
+            one.host.move("twice", addressOf(two));
+        }
+        assertThat(state(one, "twice")).isEmpty();
+        assertThat(state(two, "twice")).isEmpty();
+    }
+
+    @Test
+    void aTenantThatComesBackReplacesTheCopyThatStillWaitsForItsAnswer() throws IOException {
+        try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
+            long there = moveAndLoseTheAnswer("back", proxy);
+
+            // The sender may be busy with an attempt of its own, and is then asked again.
+            patiently().ignoreExceptions().until(() -> {
+                if (state(two, "back").isPresent()) {
+                    two.host.move("back", addressOf(one));
+                }
+                return true;
+            });
+            assertThat(one.running("back").head().height()).isGreaterThanOrEqualTo(there);
+        }
+        one.write("back");
+    }
+
+    @Test
+    void aTenantThatIsRefusedRunsOnWhereItWas() throws IOException {
+        found("taken", one, them);
+        Ledger undisturbed = one.running("taken");
+        two.host.add("taken", template.genesis("another", List.of("us")), Map.of());
+
+        assertThatThrownBy(() -> one.host.move("taken", addressOf(two)))
+                .hasMessageContaining("another ledger with the name");
+        assertThatThrownBy(() -> one.host.move("taken", addressOf(them))).hasMessageContaining("another node key");
+        assertThatThrownBy(() -> one.host.move("taken", addressOf(one))).hasMessageContaining("is this host");
+        assertThat(one.host.ledger("taken")).containsSame(undisturbed);
+
+        // The same obstacle, had it appeared after the tenant was fenced.
+        HostRef receiver = new HostRef(Files.readString(two.settings.file("register/host-id")), addressOf(two));
+        one.killedWith("taken", record -> record.in(Stage.LEAVING, 1, receiver));
+        one.start().write("taken");
+    }
+
+    @Test
+    void onlyTheDeclaredLossOfItsReceiverGivesATenantBackAndThenWithoutItsVotes() throws IOException {
+        found("lost", one);
+        long before = one.write("lost");
+        Hash chain = one.running("lost").chainId();
+        HostRef gone = new HostRef("gone", addressOf(two)); // a new host has taken its address
+        one.killedWith("lost", record -> record.in(Stage.LEAVING, 1, gone));
+        Path ofOldJournal = Files.createFile(one.directoryOf("lost").resolve("store/votes/marker"));
+        one.start();
+
+        String remedy = "declare-loss=" + gone.lossCode(chain);
+        patiently().until(() -> one.host.tenant("lost").orElseThrow().describe().contains(remedy));
+        assertThat(state(two, "lost")).isEmpty();
+        one.host.configure("lost", Map.of("declare-loss", gone.lossCode(chain)));
+
+        assertThat(one.write("lost")).isGreaterThan(before);
+        assertThat(ofOldJournal).doesNotExist();
+    }
+}
