@@ -1,5 +1,5 @@
 # For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program, anvil_program,
-# belenios_program and acceptance_tools.
+# kubernetes_programs, belenios_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$root/target/tools/usr/bin:$PATH"
@@ -70,6 +70,24 @@ vault_program() {
     echo "No vault found, so VaultKeysIT will be skipped: put it on the path." >&2
 }
 
+# Puts the control plane of Kubernetes, kubectl and etcd on the path, for the test of the manifests. Debian has no API server.
+kubernetes_programs() {
+    PATH=$PATH:$root/target/tools/kubernetes/bin
+    has_kubernetes && return 0
+    if command -v micromamba >/dev/null 2>&1; then
+        echo "Installing Kubernetes and etcd from conda-forge" >&2
+        micromamba create -q -y -p "$root/target/tools/kubernetes" -c conda-forge \
+            'kubernetes-server=1.34' 'kubernetes-client=1.34' etcd >/dev/null && return 0
+    fi
+    echo "KubernetesIT will be skipped: put kube-apiserver, kube-controller-manager, kubectl and etcd on the path." >&2
+}
+
+has_kubernetes() {
+    for program in kube-apiserver kube-controller-manager kubectl etcd; do
+        command -v "$program" >/dev/null 2>&1 || return 1
+    done
+}
+
 # Puts Foundry's anvil, a local Ethereum node, on the path. Debian has none; its makers publish it on npm.
 anvil_program() {
     command -v anvil >/dev/null 2>&1 && return 0
@@ -117,6 +135,7 @@ acceptance_tools() {
         go:golang-go /usr/share/gocode/src/golang.org/x/mod:golang-golang-x-mod-dev
     java_25
     vault_program
+    kubernetes_programs
     anvil_program
     belenios_program
 }

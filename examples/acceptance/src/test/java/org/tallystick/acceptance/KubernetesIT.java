@@ -1,0 +1,303 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.cli.Tallystick;
+import org.tallystick.node.internal.tenant.PodSet;
+import org.tallystick.projection.Postgres;
+
+/**
+ * Types the commands of {@code deploy.md} for many ledgers at a real API server, and plays the pods of Assen as processes. Breda
+ * runs one host, which knows only the name of all pods. Each block needs the votes of both, so a validator that had lost its votes
+ * in a move would stop its ledger.
+ */
+class KubernetesIT {
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final List<String> TENANTS = List.of("pair", "delft", "ede", "goes");
+    private static final String SITE = "ledgers.assen.example";
+
+    /** Makes a move last long enough for a kill to come in the middle of it. */
+    private static final int BALLAST_BYTES = 8 << 20;
+
+    @TempDir
+    private Path directory;
+
+    /** A loopback network of its own, so that the ports of the manifest are free. */
+    private final String network = "127." + new Random().nextInt(1, 255) + "." + new Random().nextInt(255) + ".";
+
+    private final Map<String, JsonNode> lastStatus = new HashMap<>();
+    private ControlPlane cluster;
+    private PlayedPods pods;
+    private Iterator<String> guide;
+    private String account;
+
+    private static ConditionFactory patiently() {
+        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300));
+    }
+
+    @Test
+    @Timeout(1_200)
+    void tenantsAreSpreadAndMovedWithNothingLostAlsoWhenPodsDie() throws Exception {
+        assumeThat(ControlPlane.isInstalled())
+                .as("Kubernetes and etcd are on the path")
+                .isTrue();
+        guide = Files.readString(Path.of("../../ledger-core/docs/run/deploy.md"))
+                .replaceAll("(?s).*## Many ledgers in a StatefulSet|## systemd.*", "")
+                .lines()
+                .filter(line -> line.startsWith("kubectl "))
+                .iterator();
+        try (Postgres lists = new Postgres();
+                ControlPlane started = new ControlPlane(directory.resolve("control"), network + 1);
+                PlayedPods played = new PlayedPods(started, directory.resolve("pods"), network)) {
+            cluster = started;
+            pods = played;
+            cluster.start();
+            prepareFiles(lists);
+            typeThrough("--replicas=2");
+            pods.follow(2);
+            Process breda = pods.launch(
+                    "breda",
+                    Map.of("TALLYSTICK_TENANTS", "true", "TALLYSTICK_PROJECTION", "false"),
+                    List.of("-d", directory.resolve("breda").toString(), "run"));
+            try {
+                found();
+                grow();
+                shrink();
+                destroy(lists);
+            } finally {
+                breda.destroyForcibly().waitFor();
+            }
+            assertThat(cluster.get("pods").findValuesAsText("name"))
+                    .as("admitted too")
+                    .contains("lists-0");
+        }
+    }
+
+    private void prepareFiles(Postgres lists) throws Exception {
+        Path assen = directory.resolve("assen");
+        ok(assen, "init assen");
+        ok(directory.resolve("breda"), "init breda --listen " + network + "2:30303");
+        account = json(assen, "keys").get("account").asText();
+        ok(
+                assen,
+                "template " + assen + "/towns.json " + assen + "/card.json=hosts.towns.svc:30303 " + directory
+                        + "/breda/card.json=breda.example:30303");
+        Files.writeString(assen.resolve("metrics-token"), UUID.randomUUID().toString());
+        Files.writeString(assen.resolve("database-password"), lists.source().getPassword());
+        cluster.shell(
+                assen,
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=test"
+                        + " -addext 'subjectAltName=DNS:" + SITE + ",DNS:*." + SITE
+                        + "' -keyout key.pem -out certificate.pem\n"
+                        + "openssl pkcs12 -export -in certificate.pem -inkey key.pem -passout file:passphrase -out gateway.p12");
+        String database = "127.0.0.1:" + lists.source().getPortNumbers()[0] + "/postgres?user=test";
+        Files.writeString(
+                assen.resolve("kubernetes-tenants.yaml"),
+                Files.readString(Path.of("../deploy/kubernetes-tenants.yaml"))
+                        .replace("10.244.0.0/16", "127.0.0.0/8")
+                        .replace("lists:5432/postgres?user=postgres", database));
+    }
+
+    /** Types the next commands of the guide, up to the first that has a text. */
+    private void typeThrough(String text) throws Exception {
+        String line;
+        do {
+            line = guide.next();
+            if (line.startsWith("kubectl exec ")) {
+                String pod = line.split(" ", -1)[2];
+                List<String> words = new ArrayList<>();
+                for (String word : line.replaceAll(".* -- tallystick ", "").split(" ", -1)) {
+                    words.add(pods.inPod(pod, word));
+                }
+                ok(pods.volumeOf(pod), String.join(" ", words));
+            } else {
+                cluster.shell(directory.resolve("assen"), line);
+            }
+        } while (!line.contains(text));
+    }
+
+    private void found() throws Exception {
+        pods.awaitProbes();
+        patiently().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
+        patiently().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
+        typeThrough("tenant found pair");
+        for (String tenant : TENANTS) {
+            if (!tenant.equals("pair")) {
+                ok(pods.volumeOf("hosts-1"), founding(tenant) + " --set gateway.public=all");
+            }
+            ok(directory.resolve("breda"), founding(tenant));
+        }
+        checkTenants(2);
+        assertThat(type(pods.volumeOf("hosts-0"), founding("pair")).output()).contains("has moved to");
+    }
+
+    private String founding(String tenant) {
+        return "tenant found " + tenant + " " + directory + "/assen/towns.json assen breda";
+    }
+
+    private static String podOf(String tenant, int count) {
+        return "hosts-" + new PodSet(0, count, "").homeOf(tenant);
+    }
+
+    private void grow() throws Exception {
+        List<String> moving = TENANTS.stream()
+                .filter(tenant -> podOf(tenant, 3).equals("hosts-2"))
+                .toList();
+        assertThat(moving).hasSize(2);
+        Files.write(
+                pods.volumeOf(podOf(moving.get(0), 2)).resolve("tenants/" + moving.get(0) + "/ballast"),
+                new byte[BALLAST_BYTES]);
+        typeThrough("\"count\":\"3\"");
+        pods.follow(3);
+        awaitArrivalOf(moving.get(0), "hosts-2");
+        pods.killAndRestart("hosts-2"); // the receiver
+        checkTenants(3);
+        assertThat(type(pods.volumeOf("hosts-2"), founding("delft")).output())
+                .as("a pod that has never heard of a ledger asks the others")
+                .contains("has this ledger already");
+    }
+
+    private void shrink() throws Exception {
+        String heavy = TENANTS.stream()
+                .filter(tenant -> podOf(tenant, 3).equals("hosts-2"))
+                .findFirst()
+                .orElseThrow();
+        typeThrough("\"count\":\"2\"");
+        pods.follow(3);
+        awaitArrivalOf(heavy, podOf(heavy, 2));
+        pods.killAndRestart("hosts-2"); // the sender
+        patiently().untilAsserted(() -> ok(pods.volumeOf("hosts-2"), "tenant list"));
+        typeThrough("--replicas=2");
+        pods.follow(2);
+        checkTenants(2);
+        assertThat(pods.volumeOf("hosts-2").resolve("tenants")).isEmptyDirectory();
+        assertThat(pods.volumeOf(podOf(heavy, 2)).resolve("tenants/" + heavy + "/ballast"))
+                .hasSize(BALLAST_BYTES);
+    }
+
+    /** Returns when the first files of a tenant have reached a pod. */
+    private void awaitArrivalOf(String tenant, String pod) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> Stream.of("drafts", "tenants")
+                        .map(place -> pods.volumeOf(pod).resolve(place).toFile())
+                        .filter(File::exists)
+                        .flatMap(place -> Stream.of(place.list()))
+                        .anyMatch(name -> name.startsWith(tenant)));
+    }
+
+    /** Each tenant is on its pod alone, has lost no block, makes a call final, and answers HTTP at every pod. */
+    private void checkTenants(int count) throws Exception {
+        pods.awaitProbes();
+        for (String pod : pods.names()) {
+            List<String> own = TENANTS.stream()
+                    .filter(tenant -> podOf(tenant, count).equals(pod))
+                    .sorted()
+                    .toList();
+            patiently()
+                    .untilAsserted(() -> assertThat(
+                                    json(pods.volumeOf(pod), "tenant list").findValuesAsText("name"))
+                            .isEqualTo(own));
+        }
+        for (String tenant : TENANTS) {
+            Path home = pods.volumeOf(podOf(tenant, count));
+            patiently().untilAsserted(() -> ok(home, "-t " + tenant + " status"));
+            if (lastStatus.containsKey(tenant)) {
+                assertThat(json(home, "-t " + tenant + " status").get("block"))
+                        .isEqualTo(lastStatus.get(tenant).get("block"));
+            }
+            ok(home, "-t " + tenant + " call token Issue symbol=EUR to=" + account + " amount=1");
+            patiently().untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
+        }
+        for (String pod : pods.names()) {
+            for (String tenant : TENANTS.subList(1, TENANTS.size())) {
+                String id = lastStatus.get(tenant).get("id").asText();
+                patiently()
+                        .untilAsserted(() -> assertThat(fetch(pod, SITE, "/ledgers/" + tenant + "/health"))
+                                .contains(id));
+                patiently()
+                        .untilAsserted(() -> assertThat(fetch(pod, tenant + "." + SITE, "/health"))
+                                .contains(id));
+            }
+        }
+    }
+
+    private String fetch(String pod, String host, String path) throws Exception {
+        return cluster.shell(
+                directory.resolve("assen"),
+                "curl -sS --cacert certificate.pem --noproxy '*' --resolve " + host + ":8443:" + pods.ipOf(pod)
+                        + " https://" + host + ":8443" + path);
+    }
+
+    private void destroy(Postgres lists) throws Exception {
+        assertThat(schemas(lists))
+                .containsExactlyInAnyOrderElementsOf(
+                        TENANTS.stream().map("ledger_"::concat).toList());
+        ok(
+                pods.volumeOf(podOf("pair", 2)),
+                "tenant destroy pair " + lastStatus.get("pair").get("id").asText());
+        assertThat(schemas(lists)).hasSize(TENANTS.size() - 1).doesNotContain("ledger_pair");
+        for (String pod : pods.names()) {
+            assertThat(type(pods.volumeOf(pod), founding("pair")).output())
+                    .containsPattern("was destroyed|has moved to");
+        }
+    }
+
+    private static List<String> schemas(Postgres lists) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (Connection connection = lists.source().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "select distinct table_schema from information_schema.tables where table_schema like 'ledger%'")) {
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+        }
+        return names;
+    }
+
+    private static Programs.Ended type(Path home, String command) {
+        StringWriter output = new StringWriter();
+        int code = Tallystick.run(output, output, ("-d " + home + " " + command).split(" "));
+        return new Programs.Ended(code, output.toString());
+    }
+
+    private static String ok(Path home, String command) {
+        Programs.Ended ended = type(home, command);
+        assertThat(ended.code())
+                .as("%s at %s: %s", command, home, ended.output())
+                .isZero();
+        return ended.output();
+    }
+
+    private static JsonNode json(Path home, String command) throws IOException {
+        return new ObjectMapper().readTree(ok(home, command + " --json"));
+    }
+}

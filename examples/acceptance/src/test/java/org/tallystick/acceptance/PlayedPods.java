@@ -1,0 +1,238 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Stands in for kubelet and the DNS: runs each pod of the StatefulSet {@code hosts} as a process, by its specification in the API
+ * server. A pod has a loopback address of its own. A volume is a directory, and paths below a mount point are rewritten to it.
+ */
+final class PlayedPods implements AutoCloseable {
+    private static final String SET = "hosts";
+    private static final int FIRST_POD = 10;
+
+    private final ControlPlane cluster;
+    private final Path directory;
+    private final String network;
+    private final Map<String, JsonNode> specifications = new TreeMap<>();
+    private final Map<String, Map<String, String>> data = new HashMap<>(); // by "ConfigMap/NAME" or "Secret/NAME"
+    private final Map<String, Process> running = new HashMap<>();
+
+    /** Takes the first three numbers of the pods' addresses, with a dot after each. */
+    PlayedPods(ControlPlane cluster, Path directory, String network) throws IOException {
+        this.cluster = cluster;
+        this.directory = Files.createDirectories(directory);
+        this.network = network;
+    }
+
+    String ipOf(String pod) {
+        return network + (FIRST_POD + Integer.parseInt(pod.substring(SET.length() + 1)));
+    }
+
+    List<String> names() {
+        return List.copyOf(specifications.keySet());
+    }
+
+    /** Waits until the controller has made some pods, then makes processes, names and volumes follow the API server. */
+    void follow(int count) throws Exception {
+        await().atMost(KubernetesIT.PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> read() == count);
+        StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
+        for (String pod : names()) {
+            String service =
+                    specifications.get(pod).at("/spec/subdomain").asText() + "." + ControlPlane.NAMESPACE + ".svc";
+            names.append(ipOf(pod) + " " + pod + "." + service + "\n" + ipOf(pod) + " " + service + "\n");
+        }
+        replace(directory.resolve("dns"), names.toString());
+        for (String pod : List.copyOf(running.keySet())) {
+            if (!specifications.containsKey(pod)) {
+                running.get(pod).destroy();
+                assertThat(running.remove(pod).waitFor())
+                        .as("exit code after SIGTERM")
+                        .isZero();
+            }
+        }
+        for (String pod : names()) {
+            mounts(pod);
+            if (!running.containsKey(pod)) {
+                start(pod);
+            }
+        }
+    }
+
+    private int read() throws Exception {
+        specifications.clear();
+        for (JsonNode item : cluster.get("pods,configmaps,secrets")) {
+            String name = item.at("/metadata/name").asText();
+            String kind = item.get("kind").asText();
+            if (kind.equals("Pod") && name.startsWith(SET + "-")) {
+                specifications.put(name, item);
+            }
+            Map<String, String> values = new HashMap<>();
+            item.path("data")
+                    .properties()
+                    .forEach(
+                            entry -> values.put(entry.getKey(), entry.getValue().asText()));
+            data.put(kind + "/" + name, values);
+        }
+        return specifications.size();
+    }
+
+    private JsonNode container(String pod) {
+        return specifications.get(pod).at("/spec/containers/0");
+    }
+
+    /** Fills the volumes of a pod, and returns their directories by their mount points. */
+    private Map<String, Path> mounts(String pod) throws IOException {
+        Map<String, Path> volumes = new HashMap<>();
+        for (JsonNode volume : specifications.get(pod).at("/spec/volumes")) {
+            String name = volume.get("name").asText();
+            String place = volume.at("/persistentVolumeClaim/claimName").asText(pod + "-" + name);
+            Path files = Files.createDirectories(directory.resolve(place));
+            for (var file : dataOf("ConfigMap", volume.at("/configMap/name")).entrySet()) {
+                replace(files.resolve(file.getKey()), file.getValue());
+            }
+            for (var file : dataOf("Secret", volume.at("/secret/secretName")).entrySet()) {
+                replace(files.resolve(file.getKey()), Base64.getDecoder().decode(file.getValue()));
+            }
+            volumes.put(name, files);
+        }
+        Map<String, Path> mounts = new HashMap<>();
+        container(pod)
+                .get("volumeMounts")
+                .forEach(mount -> mounts.put(
+                        mount.get("mountPath").asText(),
+                        volumes.get(mount.get("name").asText())));
+        return mounts;
+    }
+
+    private Map<String, String> dataOf(String kind, JsonNode name) {
+        return name.isMissingNode() ? Map.of() : data.get(kind + "/" + name.asText());
+    }
+
+    private static void replace(Path file, String text) throws IOException {
+        replace(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** In one step, as kubelet does; only the owner can read it. */
+    private static void replace(Path file, byte[] content) throws IOException {
+        Path draft = Files.write(Files.createTempFile(file.getParent(), ".", ""), content);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** A word as a process of a pod means it: a path below a mount point leads to that volume. */
+    String inPod(String pod, String word) throws IOException {
+        if (!word.startsWith("/")) {
+            return word;
+        }
+        Path path = Path.of(word);
+        return mounts(pod).get("/" + path.getName(0))
+                + word.substring(1 + path.getName(0).toString().length());
+    }
+
+    /** The directory of a pod's claim. */
+    Path volumeOf(String pod) {
+        return directory.resolve("data-" + pod);
+    }
+
+    private Map<String, String> environment(String pod) throws IOException {
+        Map<String, String> variables = new LinkedHashMap<>();
+        container(pod)
+                .get("envFrom")
+                .forEach(source -> variables.putAll(dataOf("ConfigMap", source.at("/configMapRef/name"))));
+        for (JsonNode variable : container(pod).get("env")) {
+            String field = variable.at("/valueFrom/fieldRef/fieldPath").asText();
+            String value = field.equals("status.podIP")
+                    ? ipOf(pod)
+                    : variable.path("value")
+                            .asText(specifications
+                                    .get(pod)
+                                    .at("/" + field.replace('.', '/'))
+                                    .asText());
+            for (Map.Entry<String, String> earlier : variables.entrySet()) {
+                value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
+            }
+            variables.put(variable.get("name").asText(), value);
+        }
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            variable.setValue(inPod(pod, variable.getValue()));
+        }
+        return variables;
+    }
+
+    private void start(String pod) throws IOException {
+        List<String> arguments = new ArrayList<>();
+        container(pod).get("args").forEach(word -> arguments.add(word.asText()));
+        running.put(pod, launch(pod, environment(pod), arguments));
+    }
+
+    /** Starts the program as the image's entry point does, with the names of the cluster. The caller ends it. */
+    Process launch(String log, Map<String, String> environment, List<String> arguments) throws IOException {
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", ". \"$0\"", "../../ledger-core/node/launch.sh");
+        command.command().addAll(arguments);
+        command.environment().putAll(environment);
+        command.environment().put("java", System.getProperty("java.home") + "/bin/java");
+        command.environment().put("classpath", System.getProperty("java.class.path"));
+        command.environment()
+                .put(
+                        "JAVA_OPTS",
+                        "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.inetaddr.ttl=1"
+                                + " -Dsun.net.inetaddr.negative.ttl=1 -Djdk.net.hosts.file="
+                                + directory.resolve("dns"));
+        return command.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(new File("target/" + log + ".log")))
+                .start();
+    }
+
+    /** Ends a pod's process with SIGKILL, and starts it again on its volume. */
+    void killAndRestart(String pod) throws Exception {
+        running.get(pod).destroyForcibly().waitFor();
+        start(pod);
+    }
+
+    /** Waits until every probe of every pod succeeds. Like kubelet, it checks no certificate. */
+    void awaitProbes() {
+        for (String pod : names()) {
+            for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+                JsonNode get = container(pod).get(probe).get("httpGet");
+                String url = get.get("scheme").asText() + "://" + ipOf(pod) + ":" + portOf(pod, get.get("port"))
+                        + get.get("path").asText();
+                await().atMost(KubernetesIT.PATIENCE)
+                        .pollDelay(Duration.ZERO)
+                        .pollInterval(Duration.ofMillis(500))
+                        .untilAsserted(() -> Programs.run(new ProcessBuilder("curl", "-fsSk", "--noproxy", "*", url)));
+            }
+        }
+    }
+
+    private int portOf(String pod, JsonNode name) {
+        for (JsonNode port : container(pod).get("ports")) {
+            if (port.get("name").equals(name)) {
+                return port.get("containerPort").asInt();
+            }
+        }
+        throw new AssertionError("the pod has no port " + name);
+    }
+
+    @Override
+    public void close() {
+        running.values().forEach(process -> process.destroyForcibly().onExit().join());
+    }
+}
