@@ -56,11 +56,18 @@ class SharedPortPageIT extends InBrowser {
         String servers = Nginx.shipped(
                         "nginx-ledgers.conf",
                         Map.of(
-                                "listen 443", "listen 127.0.0.1:" + address.getPort(),
-                                "/etc/ssl/tallystick/", "",
-                                "server 127.0.0.1:8640", "server 127.0.0.1:" + firstPort,
-                                "#proxy_ssl", "proxy_ssl",
-                                "proxy_pass http:", "proxy_pass https:"))
+                                "listen 443",
+                                "listen 127.0.0.1:" + address.getPort(),
+                                "/etc/ssl/tallystick/",
+                                "",
+                                "server 127.0.0.1:8640",
+                                "server 127.0.0.1:" + firstPort,
+                                "proxy_connect_timeout 20s",
+                                "proxy_connect_timeout 60s",
+                                "#proxy_ssl",
+                                "proxy_ssl",
+                                "proxy_pass http:",
+                                "proxy_pass https:"))
                 .replace("ledgers.example.org", DOMAIN);
         nginx = new Nginx(directory.resolve("nginx"), servers);
         keyStore = nginx.keyStore("secret");
@@ -78,7 +85,7 @@ class SharedPortPageIT extends InBrowser {
                 .address(publicAddress)
                 .subdomains(publicAddress)
                 .trustedProxy("127.0.0.1")
-                .limits(new GatewayLimits(1_000, 10_000, Duration.ofSeconds(30)));
+                .limits(new GatewayLimits(1_000, 10_000, Duration.ofMinutes(1)));
     }
 
     private static Ledger node(String name, LedgerBuilder builder, HttpPort port) {

@@ -60,7 +60,11 @@ final class ConnectionPipeline {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-        return new SslHandler(engine, step -> queueHandshakeStep(step, channel, payer));
+        SslHandler handler = new SslHandler(engine, step -> queueHandshakeStep(step, channel, payer));
+        long usualMillis = handler.getHandshakeTimeoutMillis();
+        handler.setHandshakeTimeoutMillis(
+                Math.max(usualMillis, services.timeouts().request().toMillis()));
+        return handler;
     }
 
     /** The step leaves the queue if its channel closes first. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
-import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.EventFeed;
@@ -44,7 +43,7 @@ record GatewaySite(
     CompletableFuture<AdmittedRequest> admit(HttpRequest head, GatewayRequest parsed, RequestProgress progress) {
         try {
             requireAcceptable(head, parsed.gatewayAddresses());
-        } catch (HttpProblem problem) {
+        } catch (RuntimeException problem) {
             budgets.chargeWithinBudget(progress.payer(), RequestCharges.REQUEST_MILLIS);
             progress.reply().completeExceptionally(problem);
             return CompletableFuture.failedFuture(problem);
