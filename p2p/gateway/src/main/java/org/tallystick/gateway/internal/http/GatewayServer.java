@@ -106,12 +106,13 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
-        routes.add(new DepositRoute(ledger, budgets).route());
+        routes.add(new DepositRoute(ledger, budgets, caches).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
         relay.ifPresent(found -> routes.addAll(found.routes()));
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
         if (application.isPresent()) {
-            ApplicationRoute ofHost = new ApplicationRoute(application.get(), runtime, timeouts.applicationCall());
+            ApplicationRoute ofHost =
+                    new ApplicationRoute(application.get(), runtime, timeouts.applicationCall(), caches);
             routes.addAll(List.of(ofHost.route(), ofHost.documentRoute()));
         }
         return routes;

@@ -9,6 +9,7 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.PayerTree;
 import org.tallystick.model.Bytes;
@@ -36,11 +37,13 @@ public final class ApplicationRoute {
     private final WebApplication application;
     private final NodeRuntime runtime;
     private final Duration longestCall;
+    private final CacheShares.CacheShare ofPort;
     /** A token for each call that the application has not answered, with its bytes. Guarded by this. */
     private final PayerTree<Object> underWay = new PayerTree<>();
 
     /** @param longestCall after which a call counts as lost, so that a fault in the application cannot use up the room */
-    public ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall) {
+    public ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall, CacheShares caches) {
+        this.ofPort = caches.newShare(CacheShares.CacheKind.BODIES);
         this.application = application;
         this.runtime = runtime;
         this.longestCall = longestCall;
@@ -100,6 +103,8 @@ public final class ApplicationRoute {
         }
         if (sumWithThisCall > MAX_SUM_BYTES) {
             throw HttpProblem.busy("the application still works on this client's share of calls");
+        } else if (!ofPort.tryToResize(underWay.total() + bytes)) {
+            throw HttpProblem.busy("this ledger has its share of the port's memory for calls");
         }
         Object token = new Object();
         underWay.put(token, payer, bytes);
@@ -108,5 +113,6 @@ public final class ApplicationRoute {
 
     private synchronized void release(Object token) {
         underWay.remove(token);
+        ofPort.tryToResize(underWay.total());
     }
 }

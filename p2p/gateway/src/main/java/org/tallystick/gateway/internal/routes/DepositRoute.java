@@ -23,6 +23,7 @@ import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
 import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.DepositShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.contract.PersonalParts;
@@ -58,13 +59,14 @@ public final class DepositRoute {
     private final SchemasInForce schemas;
     private final DepositShares shares;
 
-    public DepositRoute(Ledger ledger, WorkBudgets budgets) {
+    public DepositRoute(Ledger ledger, WorkBudgets budgets, CacheShares caches) {
         this.ledger = ledger;
         this.budgets = budgets;
         this.schemas = new SchemasInForce(ledger);
         this.shares = new DepositShares(
                 commitment -> attachments().isUnnamed(commitment),
-                () -> ledger.now().toEpochMilli());
+                () -> ledger.now().toEpochMilli(),
+                caches);
     }
 
     public Route route() {

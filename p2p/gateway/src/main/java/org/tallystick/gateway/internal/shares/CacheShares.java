@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * caches of a kind can exceed their room together, with a thousand ledgers at most eightfold.
  */
 public final class CacheShares {
-    /** A shared port has this many times the room of a private one. */
+    /** A shared port has this many times the room of a private one, but for bodies. */
     private static final int ROOM_OF_SHARED_PORT = 4;
 
     /** What is cached, with the room that a private port has for it. */
@@ -23,7 +23,9 @@ public final class CacheShares {
         /** Verified statements. */
         SESSIONS(2_000),
         /** Clients and groups with a usage of their budget. */
-        USAGES(20_000);
+        USAGES(20_000),
+        /** Bytes of deposits and of calls to an application, which stay in memory after their clients have hung up. */
+        BODIES(128 << 20);
 
         private final int room;
 
@@ -68,6 +70,18 @@ public final class CacheShares {
             }
         }
 
+        /** For what cannot be evicted: notes the new size, unless it grows beyond its share. Returns whether it has. */
+        public boolean tryToResize(long newSize) {
+            synchronized (room) {
+                long before = size;
+                if (isExceededBy(newSize) && newSize > before) {
+                    resize(before);
+                    return false;
+                }
+                return true;
+            }
+        }
+
         private void resize(long newSize) {
             room.total += newSize - size;
             room.holders += Long.signum(newSize) - Long.signum(size);
@@ -102,7 +116,7 @@ public final class CacheShares {
     private static CacheShares withRoom(long factor) {
         Map<CacheKind, CacheRoom> rooms = new EnumMap<>(CacheKind.class);
         for (CacheKind kind : CacheKind.values()) {
-            rooms.put(kind, new CacheRoom(factor * kind.room()));
+            rooms.put(kind, new CacheRoom((kind == CacheKind.BODIES ? 1 : factor) * kind.room()));
         }
         return new CacheShares(rooms);
     }

@@ -38,6 +38,7 @@ public final class DepositShares {
 
     private final Predicate<Hash> isUnnamed;
     private final LongSupplier millis;
+    private final CacheShares.CacheShare ofPort;
     private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
     private final Set<Held> onDisk = new HashSet<>();
 
@@ -80,6 +81,7 @@ public final class DepositShares {
         public void finish(Optional<Hash> stored) {
             synchronized (DepositShares.this) {
                 underWay.remove(this);
+                ofPort.tryToResize(bytesUnderWay());
                 commitment = stored;
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
@@ -98,7 +100,8 @@ public final class DepositShares {
      * @param isUnnamed whether the node still has a deposit that no final call names; must not block
      * @param millis the time
      */
-    public DepositShares(Predicate<Hash> isUnnamed, LongSupplier millis) {
+    public DepositShares(Predicate<Hash> isUnnamed, LongSupplier millis, CacheShares caches) {
+        this.ofPort = caches.newShare(CacheShares.CacheKind.BODIES);
         this.millis = millis;
         this.isUnnamed = isUnnamed;
     }
@@ -122,10 +125,16 @@ public final class DepositShares {
         } else if (!fits(wanted, onDisk, DISK_OF_TIER, MIN_DISK)) {
             throw HttpProblem.busy("this client has its share of the deposits that no final call names."
                     + " Make those calls, or wait an hour");
+        } else if (!ofPort.tryToResize(bytesUnderWay() + bytes)) {
+            throw HttpProblem.busy("this ledger has its share of the port's memory for deposits");
         }
         underWay.add(wanted);
         onDisk.add(wanted);
         return wanted;
+    }
+
+    private long bytesUnderWay() {
+        return underWay.stream().mapToLong(held -> held.bytes).sum();
     }
 
     private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {

@@ -108,7 +108,7 @@ public final class PayerTree<T> {
         return entries.isEmpty();
     }
 
-    long total() {
+    public long total() {
         return root.total;
     }
 

@@ -15,6 +15,7 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.Town;
@@ -25,7 +26,8 @@ class ApplicationRouteTest {
     private static final int LARGE_BODY_BYTES = 4 << 20;
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, LONGEST_CALL).route();
+    private final CacheShares caches = CacheShares.ofSharedPort();
+    private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, LONGEST_CALL, caches).route();
 
     /** Throws for the operation "fail", and never answers any other. */
     private static final class FaultyApplication implements WebApplication {
@@ -62,6 +64,20 @@ class ApplicationRouteTest {
 
         runtime.advance(LONGEST_CALL);
 
+        assertThat(callWithLargeBody("lose")).isNotDone();
+    }
+
+    @Test
+    void onAFullPortALedgerGetsAnEqualPartOfTheMemoryAndNoMore() throws Exception {
+        for (int ledger = 0; ledger < 15; ledger++) { // 8 MiB are then a sixteenth of the room
+            caches.ofAnother().newShare(CacheShares.CacheKind.BODIES).isExceededBy(3L * LARGE_BODY_BYTES);
+        }
+
+        callWithLargeBody("lose");
+        callWithLargeBody("lose");
+        assertThatThrownBy(() -> callWithLargeBody("lose")).hasMessageContaining("port's memory");
+
+        runtime.advance(LONGEST_CALL);
         assertThat(callWithLargeBody("lose")).isNotDone();
     }
 

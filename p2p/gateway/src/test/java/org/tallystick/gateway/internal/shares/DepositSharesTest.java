@@ -21,7 +21,7 @@ class DepositSharesTest {
 
     private final Set<Hash> unnamed = new HashSet<>();
     private long now;
-    private final DepositShares shares = new DepositShares(unnamed::contains, () -> now);
+    private final DepositShares shares = new DepositShares(unnamed::contains, () -> now, CacheShares.alone());
 
     private static GatewayPayer member(String organisation, int account) {
         return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
