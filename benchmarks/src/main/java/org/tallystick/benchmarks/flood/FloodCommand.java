@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.api.Ledger;
@@ -15,6 +16,7 @@ import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Median;
 import org.tallystick.benchmarks.Output;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.flood.FloodProcess.Totals;
 import org.tallystick.codec.AccountCodec;
@@ -63,8 +65,8 @@ public final class FloodCommand implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "SECONDS", description = "The length of each window. Default: 3.")
     private int windowSeconds = 3;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Under a flood. Default: 40.")
-    private int warmUpSeconds = 40;
+    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Under a flood. Default: 35.")
+    private int warmUpSeconds = 35;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to this file too.")
     private Path json;
@@ -146,11 +148,28 @@ public final class FloodCommand implements Callable<Integer> {
         result.put("http_flood_per_s", attack.ofClients() / seconds);
         result.put("banned_keys", attack.bannedKeys());
         result.put("attacker_cores", attack.cpu().toMillis() / 1e3 / seconds);
+        load.close();
+        result.put("flood_alone", floodAlone(flood, window));
         result.put("processors", Runtime.getRuntime().availableProcessors());
         Output.say("%s", Json.text(result).strip());
         if (json != null) {
             Json.write(json, result);
         }
         return ExitStatus.of(Median.of(ratios) >= MIN_RATIO && load.failures() == 0);
+    }
+
+    /** What the flood costs all four nodes when nothing else happens. A busy machine disturbs this less than the rates. */
+    private static Map<String, Object> floodAlone(FloodProcess flood, Duration window)
+            throws IOException, InterruptedException {
+        TimeUnit.SECONDS.sleep(window.toSeconds()); // the last transfers become final
+        Totals before = flood.set(true);
+        Duration cpuBefore = ProcessUsage.cpu(ProcessHandle.current());
+        TimeUnit.SECONDS.sleep(window.toSeconds());
+        Duration cpu = ProcessUsage.cpu(ProcessHandle.current()).minus(cpuBefore);
+        Totals attack = Totals.NONE.plus(before, flood.set(false));
+        Map<String, Object> result = new LinkedHashMap<>();
+        result.put("sent_per_s", (attack.ofPeers() + attack.ofClients()) / window.toSeconds());
+        result.put("node_cores", (double) cpu.toMillis() / window.toMillis());
+        return result;
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.node.cli;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,7 +69,14 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
 
         /** The same options for another command line. */
         List<String> words() {
-            return key == null ? List.of() : List.of("--key", key.toString());
+            List<String> words = new ArrayList<>(key == null ? List.of() : List.of("--key", key.toString()));
+            if (feeLimit != null) {
+                words.add("--fee-limit=" + feeLimit);
+            }
+            if (tip != 0) {
+                words.add("--tip=" + tip);
+            }
+            return words;
         }
 
         Signer signer(RunningNode node) {
