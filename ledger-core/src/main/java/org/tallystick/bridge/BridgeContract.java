@@ -62,7 +62,7 @@ public final class BridgeContract extends RecordContract {
      *
      * @param ledger the name by which contracts know it, with the form of a contract's id
      * @param checkpoint the id of one that was offered
-     * @param asOf a time at which the checkpoint's validators were in office; not in the future
+     * @param asOf a time at which the checkpoint's validators were in office
      * @param trustingPeriod at most {@link #MAX_TRUSTING_PERIOD}. It cannot extend one that the checkpoint has
      */
     @AlwaysPossible

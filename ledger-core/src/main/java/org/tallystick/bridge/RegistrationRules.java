@@ -22,6 +22,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
 
 /** How the governors begin and end the trust in another ledger. */
 record RegistrationRules(ClientTables tables, ProofChecks checks) {
@@ -74,10 +75,10 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
                 period.compareTo(Duration.ZERO) > 0
                         && period.compareTo(own) <= 0
                         && period.compareTo(BridgeContract.MAX_TRUSTING_PERIOD) <= 0
-                        && !call.asOf().isAfter(now)
+                        && !call.asOf().isAfter(now.plus(LightClient.MAX_CLOCK_DRIFT))
                         && call.asOf().isAfter(now.minus(period)),
                 new BadTrustingPeriod());
-        Instant end = call.asOf().plus(period);
+        Instant end = (call.asOf().isAfter(now) ? now : call.asOf()).plus(period);
         Instant earliest = checkpoint.expiry().filter(end::isAfter).orElse(end);
         require(now.isBefore(earliest), new BadTrustingPeriod());
         return earliest;

@@ -88,6 +88,17 @@ class ClientRulesTest extends BridgeBench {
     }
 
     @Test
+    void aRecoveryNeedsTheDecisionOfThisLedgersGovernors() throws Exception {
+        Proven<Outbox.Sent> before = delft.emit(letter(1));
+        delft.recover();
+
+        assertRejected(Fault.RECOVERY, () -> update(delft));
+        assertRejected(Fault.RECOVERY, () -> receive(delft.emit(letter(2))));
+        delft.register();
+        receive(delft.proveAgain(before));
+    }
+
+    @Test
     void aBlockFromTheFutureIsRejected() throws Exception {
         ContractBench ahead = new ContractBench();
         ahead.advance(Duration.ofHours(1));

@@ -30,6 +30,7 @@ class DocumentsTest {
             "start/sql.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
+            "start/between-ledgers.md",
             "start/certificates.md",
             "start/polls.md",
             "run/accounts.md",
@@ -142,8 +143,11 @@ class DocumentsTest {
         for (String module : MODULES_WITH_GUARDS) {
             sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
         }
-        for (String document :
-                List.of("reference/threat-model.md", "reference/invariants.md", "reference/ballots.md")) {
+        for (String document : List.of(
+                "reference/threat-model.md",
+                "reference/invariants.md",
+                "reference/ballots.md",
+                "reference/bridge.md")) {
             Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
             while (named.find()) {
                 StringBuilder code = new StringBuilder();

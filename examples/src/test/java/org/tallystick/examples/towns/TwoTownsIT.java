@@ -1,6 +1,7 @@
 package org.tallystick.examples.towns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.tallystick.examples.towns.TwoTowns.euros;
 import static org.tallystick.examples.towns.TwoTowns.idOf;
 
@@ -9,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +62,10 @@ class TwoTownsIT {
             carryByHandAndThenResume(towns, story);
             assertNeverSeen(idOf(story.anna), towns.delft.own(), towns.gouda.settlement(), towns.gouda.own());
             assertNeverSeen(story.museum, towns.gouda.own(), towns.delft.settlement());
+            await("idle relays have no thread")
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> Thread.getAllStackTraces().keySet().stream()
+                            .noneMatch(thread -> thread.getName().startsWith("tallystick-bridge")));
         }
     }
 

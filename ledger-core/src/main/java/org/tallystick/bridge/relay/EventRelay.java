@@ -23,7 +23,7 @@ import org.tallystick.model.ContractId;
  *   <li>It has no files. Its position is a bookmark on the target, so after a crash, a move or a restore it goes on from there.
  *   <li>Events arrive in no particular order. One that reverts is parked and tried again, after pauses that double up to an
  *       hour. Beyond 256 parked events it gives up the oldest, and says so in health.
- *   <li>It holds a thread only while it works.
+ *   <li>On a shared host it holds a thread only while it works.
  * </ul>
  *
  * <p>Configure it on one thread before it starts; after that any thread may call it.

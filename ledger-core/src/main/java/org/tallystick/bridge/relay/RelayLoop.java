@@ -23,6 +23,9 @@ final class RelayLoop implements AutoCloseable {
     /** Two ledgers of a host open in either order, and two relays race; so the first failures are no news. */
     private static final int QUIET_FAILURES = 2;
 
+    /** About a minute of failures, or a few seconds on a busy ledger. */
+    private static final int LOGGED_FAILURE = 9;
+
     private final Supplier<Optional<Ledger>> source;
     private final RelayRound round;
     private final RelayStatus status;
@@ -95,6 +98,9 @@ final class RelayLoop implements AutoCloseable {
             failures = Math.min(failures + 1, Long.SIZE / 2);
             if (failures > QUIET_FAILURES && !isClosed) {
                 status.warn(Concern.STALLED, "cannot go on, and keeps trying: " + describe(e));
+                if (failures == LOGGED_FAILURE) {
+                    status.logStall();
+                }
             }
             isResting = round.transactionsSent() > sentBefore;
             Duration doubled = FIRST_RETRY.multipliedBy(1L << (failures - 1));

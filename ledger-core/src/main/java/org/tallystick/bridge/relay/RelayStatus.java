@@ -35,12 +35,17 @@ final class RelayStatus {
         this.source = source;
     }
 
-    /** Sets a warning; {@code text} continues the words "The relay from NAME". */
+    /** Sets a warning, and logs it if it is new and no stall. {@code text} continues the words "The relay from NAME". */
     synchronized void warn(Concern concern, String text) {
         String warning = SafeText.line("The relay from " + source + " " + text);
-        if (warnings.put(concern, warning) == null) {
+        if (warnings.put(concern, warning) == null && concern != Concern.STALLED) {
             LOG.warn("{}", warning);
         }
+    }
+
+    /** Logs a stall that has lasted. */
+    synchronized void logStall() {
+        LOG.warn("{}", warnings.get(Concern.STALLED));
     }
 
     synchronized void clear(Concern concern) {

@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.crypto.MerkleProofs;
 import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
@@ -26,6 +31,7 @@ import org.tallystick.proof.Proof;
 /** The headers and epochs of a {@link ForeignLedger}. For one thread. */
 final class ForeignChain {
     private static final int VALIDATORS = 4;
+    private static final MockSigner RECOVERY_KEY = MockSigner.numbered(-1);
 
     private final Hash chainId;
     private final String branch; // tells the keys and blocks of a fork from the others
@@ -36,7 +42,9 @@ final class ForeignChain {
     ForeignChain(String name, Instant time) {
         this.chainId = Sha256.hash(Bytes.utf8("foreign ledger " + name));
         this.branch = name;
-        this.config = new LedgerConfig(new ValidatorSet(0, validators(0)), Parameters.DEFAULT);
+        this.config = new LedgerConfig(new ValidatorSet(0, validators(0)), Parameters.DEFAULT)
+                .with(new Governance(
+                        List.of(new Governor("chair", new AccountId(chainId), RECOVERY_KEY.publicKey())), 1, 1));
         add(time, Hash.ZERO, Hash.ZERO);
     }
 
@@ -83,19 +91,32 @@ final class ForeignChain {
 
     /** Adds a block with one transaction. */
     void add(Instant time, Hash receiptRoot, Hash stateRoot) {
-        add(time, receiptRoot, stateRoot, config);
+        add(time, receiptRoot, stateRoot, config, Bytes.EMPTY);
     }
 
     /** Adds the last block of an epoch; all validators of the next are new. */
     void endEpoch(Instant time) {
         LedgerConfig next = config.next(validators(config.epoch() + 1));
-        add(time, Hash.ZERO, Hash.ZERO, next);
+        add(time, Hash.ZERO, Hash.ZERO, next, Bytes.EMPTY);
         steps.add(
                 new EpochTransition(head(), MockFinality.certify(config.validators(), HeaderCodec.hash(head())), next));
         config = next;
     }
 
-    private void add(Instant time, Hash receiptRoot, Hash stateRoot, LedgerConfig next) {
+    /** As {@link #endEpoch}, but the governor signs the block. The new validators add one of their own. */
+    void recover(Instant time) {
+        LedgerConfig next = config.next(validators(config.epoch() + 1));
+        add(time, Hash.ZERO, Hash.ZERO, next, RecoveryCertificate.mark());
+        RecoveryStatement statement =
+                new RecoveryStatement(head().height() - 1, head().parent(), head().timestamp(), next);
+        RecoveryCertificate certificate =
+                RecoveryCertificate.of(statement, List.of(RecoveryCertificate.sign(statement, chainId, RECOVERY_KEY)));
+        steps.add(new EpochTransition(head(), certificate.encode(), next));
+        config = next;
+        add(time, Hash.ZERO, Hash.ZERO);
+    }
+
+    private void add(Instant time, Hash receiptRoot, Hash stateRoot, LedgerConfig next, Bytes engineFields) {
         boolean isFirst = headers.isEmpty();
         headers.add(new BlockHeader(
                 chainId,
@@ -110,7 +131,7 @@ final class ForeignChain {
                 MerkleTree.root(history(headers.size())),
                 ConfigCodec.hash(config),
                 ConfigCodec.hash(next),
-                Bytes.EMPTY));
+                engineFields));
     }
 
     private List<Hash> history(int size) {

@@ -149,6 +149,11 @@ public final class ForeignLedger {
         chain.endEpoch(bench.now());
     }
 
+    /** Has its governor replace all validators by a recovery, which the bench follows only after {@link #register}. */
+    public void recover() {
+        chain.recover(bench.now());
+    }
+
     /** The proof file of its last block, for a client in an epoch. */
     public Bytes proveLastBlock(long sinceEpoch) {
         return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch).toBytes();

@@ -1,0 +1,17 @@
+package org.tallystick.examples.documents;
+
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.bridge.relay.EventRelay;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.towns.Settlement;
+import org.tallystick.node.NodeHost;
+
+/** The code of the guide to events of other ledgers that the example does not have. */
+final class BridgeSnippets {
+    private BridgeSnippets() {}
+
+    static void relay(LedgerBuilder builder, NodeHost host, Signer key) {
+        builder.service(EventRelay.from("delft", () -> host.ledger("delft"), ledger -> ledger.account(key))
+                .carry("citypass", Settlement.Guarantee.class));
+    }
+}
