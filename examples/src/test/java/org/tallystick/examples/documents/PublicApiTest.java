@@ -21,7 +21,7 @@ class PublicApiTest {
     private static final int MAX_KIT_TYPES = 45;
     private static final int MAX_EVIDENCE_TYPES = 24;
     private static final int MAX_POLL_TYPES = 16;
-    private static final int MAX_GROWTH_TYPES = 24;
+    private static final int MAX_GROWTH_TYPES = 15;
     private static final int MAX_LEDGER_METHODS = 26;
 
     private static final Path ROOT =
@@ -37,7 +37,22 @@ class PublicApiTest {
     private static final List<String> POLLS = List.of("ballot", "group", "poll");
 
     /** The types for hosts of many ledgers, for facts between ledgers and for stake, which stand among those of the core. */
-    private static final List<String> GROWTH = List.of("RocksDbMemory");
+    private static final List<String> GROWTH = List.of(
+            "BridgeContract",
+            "Economy",
+            "EventRelay",
+            "Fee",
+            "FeesContract",
+            "HttpPort",
+            "LedgerHost",
+            "LedgerTemplate",
+            "NodeHost",
+            "PeerPort",
+            "Proven",
+            "RocksDbMemory",
+            "StakingContract",
+            "StakingRecords",
+            "StakingTerms");
 
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
     private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");

@@ -29,14 +29,17 @@ interface TenantsContract {
 
     @Test
     default void eachTenantHasItsOwnSchemaAndNoConnectionWhileIdle(@TempDir Path directory) throws Exception {
-        DataSource database = sourceOfTenants();
+        DataSource direct = sourceOfTenants();
         List<Connection> connections = new CopyOnWriteArrayList<>();
-        SqlProjection all = SqlProjection.into(recording(database, connections));
-        SqlProjection first = all.tenant("den-haag");
-        SqlProjection second = all.tenant("delft");
+        DataSource database = recording(direct, connections);
+        SqlProjection all = SqlProjection.into(database);
+        SqlProjection ofDenHaag = all.tenant("den-haag");
+        SqlProjection ofDelft = all.tenant("delft");
 
-        try (Ledger denHaag = Town.node(directory.resolve("1")).service(first).open();
-                Ledger delft = Town.node(directory.resolve("2")).service(second).open()) {
+        try (Ledger denHaag =
+                        Town.node(directory.resolve("1")).service(ofDenHaag).open();
+                Ledger delft =
+                        Town.node(directory.resolve("2")).service(ofDelft).open()) {
             call(denHaag, grant(1, 100, "of Den Haag"));
             inStep(denHaag);
             inStep(delft);
@@ -49,19 +52,19 @@ interface TenantsContract {
                     .untilAsserted(
                             () -> assertThat(Town.sql(database, "select note from ledger_delft.ledger_grants_given"))
                                     .containsExactly("of Delft"));
-            assertThat(Town.sql(first.dataSource(), "select note from ledger_grants_given"))
+            assertThat(Town.sql(ofDenHaag.dataSource(), "select note from ledger_grants_given"))
                     .containsExactly("of Den Haag");
-            assertThatIllegalStateException().isThrownBy(first::dropSchema);
+            assertThatIllegalStateException().isThrownBy(ofDenHaag::dropSchema);
         }
-        first.dropSchema();
-        first.dropSchema();
+        ofDenHaag.dropSchema();
+        ofDenHaag.dropSchema();
 
         assertThat(
                         Town.sql(
                                 database,
                                 "select lower(SCHEMA_NAME) from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) like 'ledger%'"))
                 .containsExactly("ledger_delft");
-        second.dropSchema();
+        ofDelft.dropSchema();
     }
 
     @Test
