@@ -17,6 +17,7 @@ function readVectors(file) {
 
 export const VECTORS = readVectors('v1.txt');
 export const ORDER_VECTORS = readVectors('orders.txt');
+export const POWER_VECTORS = readVectors('power.txt');
 export const KEY_PROOFS = readVectors('key-proofs.txt');
 
 /** Each has the words of a line of fields.txt, which that file explains. */

@@ -2,6 +2,7 @@ package org.tallystick.api;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class LedgerBuilder {
     private SignatureProvider signatures = SignatureProvider.AUTO;
     private final List<Hash> recoveries = new ArrayList<>();
     private Optional<Checkpoint> checkpoint = Optional.empty();
+    private Optional<Duration> trustingPeriod = Optional.empty();
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
@@ -324,6 +326,18 @@ public final class LedgerBuilder {
         return this;
     }
 
+    /**
+     * For how long this node relies on the validators of a block. It does not open when its last block and its
+     * {@link #checkpoint} are both older, since those validators may have unbonded. Without this call:
+     * {@link Genesis#trustingPeriod()}. Give a longer one only to restart a ledger that has stood still as a whole.
+     *
+     * @throws IllegalArgumentException unless it is from 1 ms to {@link Checkpoint.Trust#MAX_PERIOD}
+     */
+    public LedgerBuilder trustingPeriod(Duration value) {
+        trustingPeriod = Optional.of(new Checkpoint.Trust(Instant.EPOCH, value).period());
+        return this;
+    }
+
     /** Adds a recovery that this node may follow, as {@link LedgerGovernance#acceptRecovery} does for an open one. */
     public LedgerBuilder acceptRecovery(Hash id) {
         recoveries.add(Objects.requireNonNull(id, "id"));
@@ -358,7 +372,7 @@ public final class LedgerBuilder {
                         engine,
                         new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode, shared::load),
                         signatures,
-                        syncLimits.with(checkpoint),
+                        syncLimits.with(checkpoint).trustingFor(trustingPeriod.or(genesis::trustingPeriod)),
                         shared,
                         runtimes),
                 retention,

@@ -60,8 +60,9 @@ public record Metrics(
      * @param online whether it takes part now
      * @param proposed final blocks that it made
      * @param signed certificates with its signature; these hold the first votes that arrive, not all
+     * @param power its voting power
      */
-    public record Participation(String name, boolean online, long proposed, long signed) {}
+    public record Participation(String name, boolean online, long proposed, long signed, long power) {}
 
     /**
      * A histogram.

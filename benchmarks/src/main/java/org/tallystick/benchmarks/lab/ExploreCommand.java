@@ -82,6 +82,13 @@ final class ExploreCommand implements Callable<Integer> {
                     + " it convicts at least f + 1 validators and no honest one. Default: ${DEFAULT-VALUE}.")
     private String byzantine;
 
+    @Option(
+            names = "--stake",
+            description =
+                    "Let uneven and changing stake elect the validators of bft. f is then just below a third of the"
+                            + " stake; with f+1 the nodes themselves must convict more than a third after a fork.")
+    private boolean stake;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the result to FILE.")
     private Path json;
 
@@ -121,13 +128,14 @@ final class ExploreCommand implements Callable<Integer> {
 
     private List<SimEngine> chosenEngines() {
         List<SimEngine> named = engine == null ? Engines.all() : List.of(Engines.named(engine));
-        if (!exceedsTolerance()) {
+        if (!exceedsTolerance() && !stake) {
             return named;
         }
         List<SimEngine> accountable =
                 named.stream().filter(SimEngine::namesCulprits).toList();
         if (accountable.isEmpty()) {
-            throw new IllegalArgumentException("--byzantine f+1 is for an engine that names culprits, not " + engine);
+            throw new IllegalArgumentException(
+                    (stake ? "--stake" : "--byzantine f+1") + " is for an engine that names culprits, not " + engine);
         }
         return accountable;
     }
@@ -135,7 +143,8 @@ final class ExploreCommand implements Callable<Integer> {
     private Explorer.Plan plan(SimEngine chosen) {
         int workers = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         long processorNanos = (long) (coreMinutes * TimeUnit.MINUTES.toNanos(1));
-        return new Explorer.Plan(chosen, seed, runs, workers, processorNanos, findings, shrinking, exceedsTolerance());
+        return new Explorer.Plan(
+                chosen, seed, runs, workers, processorNanos, findings, shrinking, exceedsTolerance(), stake);
     }
 
     private void print(SimEngine chosen, Explorer.Report report) {
@@ -154,7 +163,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     private void printFinding(Finding finding) {
         System.out.println("seed " + finding.seed() + " went wrong: " + finding.violation());
-        if (!exceedsTolerance()) {
+        if (!exceedsTolerance() && !stake) {
             System.out.println(
                     "  after " + finding.attempts() + " attempts at a smaller one: " + finding.smallerViolation());
         }
@@ -162,6 +171,10 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private String replayCommand(Finding finding) {
+        if (stake) {
+            return "sh benchmarks/bench.sh lab explore --stake --byzantine " + byzantine + " --runs 1 --seed "
+                    + finding.seed();
+        }
         if (exceedsTolerance()) {
             return "sh benchmarks/bench.sh lab explore --byzantine f+1 --runs 1 --engine "
                     + finding.original().shape().engine() + " --seed " + finding.seed();

@@ -66,6 +66,31 @@ final class BftEquivocationDetector {
         }
     }
 
+    /**
+     * Hands the node the certificate of a closed view that has none beside a block (rule: Forks). Any finalization of the view on
+     * another branch contradicts a nullification, so that is preferred.
+     */
+    void keepUnfinished(ViewSlot slot) {
+        keep(slot, false, VoteKind.NULLIFY, VoteKind.FINALIZE, VoteKind.NOTARIZE);
+    }
+
+    /** Hands the node the notarization of the last final block. Only that contradicts a notarization of another block. */
+    void keepLastFinal(ViewSlot slot) {
+        keep(slot, true, VoteKind.NOTARIZE);
+    }
+
+    private void keep(ViewSlot slot, boolean ofLastFinal, VoteKind... preferred) {
+        if (slot == null) {
+            return;
+        }
+        for (VoteKind kind : preferred) {
+            if (slot.certificate(kind) != null) {
+                out.emit(new Effect.KeepCertificate(codec.encode(slot.certificate(kind)), ofLastFinal));
+                return;
+            }
+        }
+    }
+
     /** Whether a finalization of a forgotten view would contradict a nullification that is still remembered. */
     boolean isArchived(long view) {
         return archive.containsKey(view);

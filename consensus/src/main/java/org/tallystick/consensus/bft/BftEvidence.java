@@ -1,10 +1,13 @@
 package org.tallystick.consensus.bft;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EvidenceVerifier;
@@ -52,6 +55,41 @@ final class BftEvidence implements EvidenceVerifier {
                 && key.equals(evidence.validator())
                 && isGood(evidence, first.get(), key, signatures)
                 && isGood(evidence, second.get(), key, signatures);
+    }
+
+    @Override
+    public Optional<Round> roundOf(Bytes certificate) {
+        long view = MessageCodec.viewOfCertificate(certificate);
+        return view < 0 ? Optional.empty() : Optional.of(new Round(MessageCodec.epochOf(certificate), view));
+    }
+
+    @Override
+    public List<Evidence> conflicts(Hash chainId, ValidatorSet validators, Bytes one, Bytes other) {
+        MessageCodec codec = new MessageCodec(chainId, validators.epoch(), validators.size());
+        Certificate first = BftFinalityVerifier.read(codec, one);
+        Certificate second = BftFinalityVerifier.read(codec, other);
+        if (first == null || second == null) {
+            return List.of();
+        }
+        int leader = new LeaderSchedule(validators).leader(first.view());
+        List<Evidence> found = new ArrayList<>();
+        for (Vote vote : first.votes()) {
+            Vote opposed = second.of(vote.validator());
+            if (opposed != null) {
+                PublicKey key = validators.get(vote.validator()).key();
+                contradiction(vote, opposed, vote.validator() == leader)
+                        .map(kind -> Evidence.of(
+                                chainId,
+                                BftEngine.NAME,
+                                validators.epoch(),
+                                key,
+                                kind,
+                                codec.encode(vote),
+                                codec.encode(opposed)))
+                        .ifPresent(found::add);
+            }
+        }
+        return found;
     }
 
     private static Optional<Vote> vote(MessageCodec codec, Bytes message) {

@@ -70,6 +70,7 @@ final class BftProtocol implements ConsensusProtocol {
     /** The last block of the epoch is final and on disk: views restart, and nothing of the old epoch counts. */
     private void enter(EngineEvent.Finalized last, Consumer<Effect> effects) {
         boolean vouched = epoch.vouchesForNext();
+        epoch.end(last, effects);
         for (int timer = Timers.FIRST; timer <= Timers.LAST; timer++) {
             effects.accept(new Effect.CancelTimer(timer));
         }

@@ -73,7 +73,23 @@ final class EpochProtocol {
         core.out().open(effects);
         recovery.start(start, vouched, over);
         messageValidator.completeRestored();
+        evidence.keepLastFinal(core.views().peek(core.views().headView()));
         settle();
+    }
+
+    /** The last call: the epoch's last block is final. */
+    void end(EngineEvent.Finalized last, Consumer<Effect> effects) {
+        core.out().open(effects);
+        Certificate certificate = BftFinalityVerifier.read(core.codec(), last.certificate());
+        if (certificate != null) {
+            keepForForks(certificate.view());
+        }
+    }
+
+    /** Rule: Forks. The views from the head's to a later one are about to be closed. */
+    private void keepForForks(long finalView) {
+        core.views().range(core.views().headView() + 1, finalView - 1).forEach(evidence::keepUnfinished);
+        evidence.keepLastFinal(core.views().peek(finalView));
     }
 
     void handle(EngineEvent event, Consumer<Effect> effects) {
@@ -221,6 +237,7 @@ final class EpochProtocol {
             guard.trusted(certificate);
             certifier.record(certificate);
         }
+        keepForForks(view);
         views.setHead(hash, head.height(), head.timestamp(), view);
         core.blocks().setHeadEpochInfo(event.epochInfo());
         if (view >= views.current()) {

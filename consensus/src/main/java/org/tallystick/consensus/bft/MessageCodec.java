@@ -87,6 +87,15 @@ final class MessageCodec {
         return message.size() < at + Long.BYTES ? -1 : message.toBuffer().getLong(at) & Long.MAX_VALUE;
     }
 
+    /** The view of a message that is one certificate, without a look at the rest; -1 for another message. */
+    static long viewOfCertificate(Bytes message) {
+        int count = 2 + Hash.SIZE + Long.BYTES;
+        int view = count + 3; // after tag and kind
+        boolean isOne =
+                message.size() >= view + Long.BYTES && message.get(count) == 1 && message.get(count + 1) == CERTIFICATE;
+        return isOne ? message.toBuffer().getLong(view) & Long.MAX_VALUE : -1;
+    }
+
     /** Whether a message says nothing but that a block is final, without a look at the signatures, or at its epoch. */
     static boolean isFinalizationOf(Bytes message, Hash block) {
         int kind = 2 + Hash.SIZE + Long.BYTES + 2;

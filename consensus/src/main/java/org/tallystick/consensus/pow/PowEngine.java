@@ -45,10 +45,10 @@ public final class PowEngine implements ConsensusEngine {
 
     @Override
     public void require(ValidatorSet validators, Parameters parameters) {
-        PowSettings.of(parameters);
         if (validators.hasPowers()) {
             throw new IllegalArgumentException("pow has no voting power; give every validator the power 1, or use bft");
         }
+        PowSettings.of(parameters);
     }
 
     @Override

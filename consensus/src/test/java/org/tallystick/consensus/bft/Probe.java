@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ final class Probe {
     }
 
     Probe(int size, int self, Parameters parameters, boolean observer) {
+        this(Collections.nCopies(size, 1L), self, parameters, observer);
+    }
+
+    Probe(List<Long> powers, int self, Parameters parameters, boolean observer) {
+        int size = powers.size();
         this.self = self;
         this.parameters = parameters;
         this.observer = observer;
@@ -74,7 +80,7 @@ final class Probe {
             NodeId node = new NodeId(MockSigner.numbered(1_000 + i).publicKey());
             members.add(new Validator("v" + i, MockSigner.numbered(i).publicKey(), node));
         }
-        validators = new ValidatorSet(0, members);
+        validators = new ValidatorSet(0, members, powers);
         codec = new MessageCodec(CHAIN, 0, size);
         ledger = new MiniLedger(CHAIN, 0, MockSigner.numbered(self).publicKey());
     }
@@ -91,7 +97,10 @@ final class Probe {
     }
 
     static Probe running(int size, int self, Parameters parameters) {
-        Probe probe = new Probe(size, self, parameters);
+        return running(new Probe(size, self, parameters));
+    }
+
+    static Probe running(Probe probe) {
         probe.journal.add(probe.confirmedMark());
         probe.start();
         probe.effects.clear();

@@ -17,14 +17,32 @@ public final class Hunt {
      */
     public static Map<String, Object> hunt(long firstSeed, long runs, long processorNanos, int threads)
             throws InterruptedException {
-        Explorer.Plan plan =
-                new Explorer.Plan(new BftSimEngine(), firstSeed, runs, threads, processorNanos, 1, 0, false);
+        return explore(
+                new Explorer.Plan(new BftSimEngine(), firstSeed, runs, threads, processorNanos, 1, 0, false, false));
+    }
+
+    /** The same where stake elects the validators. */
+    public static Map<String, Object> huntWithStake(long firstSeed, long runs, long processorNanos, int threads)
+            throws InterruptedException {
+        return explore(
+                new Explorer.Plan(new BftSimEngine(), firstSeed, runs, threads, processorNanos, 1, 0, false, true));
+    }
+
+    /** The same with forks, whose signers the nodes must convict. */
+    public static Map<String, Object> huntInForks(long firstSeed, long runs, long processorNanos, int threads)
+            throws InterruptedException {
+        return explore(
+                new Explorer.Plan(new BftSimEngine(), firstSeed, runs, threads, processorNanos, 1, 0, true, true));
+    }
+
+    private static Map<String, Object> explore(Explorer.Plan plan) throws InterruptedException {
         Explorer.Report report;
         try {
             report = Explorer.explore(plan, soFar -> {});
         } catch (IllegalStateException e) {
             // The bug broke the simulation itself, which nobody can overlook.
-            return Map.of("runs", 1L, "millis", 0L, "seed", firstSeed, "violation", String.valueOf(e.getCause()));
+            return Map.of(
+                    "runs", 1L, "millis", 0L, "seed", plan.firstSeed(), "violation", String.valueOf(e.getCause()));
         }
         long millis = report.processorNanos() / 1_000_000;
         if (report.findings().isEmpty()) {

@@ -33,6 +33,8 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
         List<Mutant> all = new ArrayList<>(EngineMutants.ALL);
         all.addAll(NodeMutants.ALL);
         all.addAll(AttachmentMutants.ALL);
+        all.addAll(StakeMutants.COUNTING_HEADS);
+        all.addAll(StakeMutants.HIDING_CULPRITS);
         return all;
     }
 
@@ -62,8 +64,9 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
                 .orElseThrow();
         Class<?> hunter = AttachmentMutants.ALL.contains(mutant) ? AttachmentHunt.class : Hunt.class;
         Class<?> hunt = MutantLoader.of(mutant.sources(root)).loadClass(hunter.getName());
-        Map<?, ?> found = (Map<?, ?>) hunt.getMethod("hunt", long.class, long.class, long.class, int.class)
-                .invoke(null, firstSeed, maxRuns, maxProcessorTime.toNanos(), threads);
+        Map<?, ?> found =
+                (Map<?, ?>) hunt.getMethod(StakeMutants.huntFor(mutant), long.class, long.class, long.class, int.class)
+                        .invoke(null, firstSeed, maxRuns, maxProcessorTime.toNanos(), threads);
         return new Result(
                 (Long) found.get("runs"), Duration.ofMillis((Long) found.get("millis")), Optional.ofNullable((String)
                         found.get("violation")));

@@ -426,6 +426,7 @@ public final class NodeSettings implements AutoCloseable {
         if (!text(Setting.CHECKPOINT).isEmpty()) {
             node.checkpoint(checkpoint());
         }
+        each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);
         }

@@ -19,6 +19,7 @@ public enum Setting {
     ANNOUNCE("", "IP:PORT that other nodes should dial, if it is another"),
     PEERS("", "HOST:PORT of other nodes, with commas between them"),
     CHECKPOINT("", "A checkpoint file that the node trusts in place of the first validators; none if empty"),
+    TRUSTING_DAYS("", "The days after which the node needs a newer checkpoint to start; by the genesis if empty"),
     RECOVERIES("", "Ids of the recoveries that the node may follow"),
     GOVERNOR("", "The id of the governor whose approval lets the node run code; the account if empty"),
     ACCEPTED_CODE("", "Hashes of other code that the node may run"),

@@ -12,7 +12,6 @@ import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.LedgerThread;
-import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.sync.BlockImporter;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -26,7 +25,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  */
 public final class CertifiedBlockImporter implements BlockImporter {
     private final FinalChain chain;
-    private final NodeLifecycle lifecycle;
+    private final Consumer<Failure> forked;
     private final BlockProcessor worker;
     private final BlockCommitter finalizer;
     private final GovernanceRecovery recoverer;
@@ -46,16 +45,17 @@ public final class CertifiedBlockImporter implements BlockImporter {
         }
     }
 
+    /** @param forked fails the node when a certified block contradicts a final one */
     public CertifiedBlockImporter(
             FinalChain chain,
-            NodeLifecycle lifecycle,
+            Consumer<Failure> forked,
             BlockProcessor worker,
             LedgerThread thread,
             BlockCommitter finalizer,
             GovernanceRecovery recoverer) {
         this.thread = thread;
         this.chain = chain;
-        this.lifecycle = lifecycle;
+        this.forked = forked;
         this.worker = worker;
         this.finalizer = finalizer;
         this.recoverer = recoverer;
@@ -117,7 +117,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
             execute(part, index + 1);
         } else if (block.header().height() == head.height() + 1
                 && !block.header().parent().equals(head.hash())) {
-            lifecycle.fail(new Failure.Diverged(
+            forked.accept(new Failure.Diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
             end(part, new Result.Bad("another block is final here"));
         } else {

@@ -103,6 +103,11 @@ public record ChainReader(StoreReader store) {
         return certificate == null ? Bytes.EMPTY : Bytes.wrap(certificate);
     }
 
+    /** The first height from this one on whose block has a certificate of its own. */
+    public Optional<Long> firstCertified(long height) {
+        return first(ColumnFamily.CERTIFICATES, height);
+    }
+
     /** The first height from this one on of which a column, whose keys are heights, has something. */
     Optional<Long> first(ColumnFamily column, long height) {
         List<Long> found = new ArrayList<>(1);

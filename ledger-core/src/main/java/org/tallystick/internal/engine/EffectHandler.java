@@ -98,6 +98,8 @@ public record EffectHandler(
             spreader.route(route.leaders());
         } else if (effect instanceof Effect.ReportEquivocation accuse) {
             evidence.accused(accuse, driver.epoch());
+        } else if (effect instanceof Effect.KeepCertificate keep) {
+            evidence.forks().keep(keep);
         } else {
             throw new IllegalStateException("an effect that is not known: " + effect);
         }

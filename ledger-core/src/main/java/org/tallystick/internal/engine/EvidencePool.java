@@ -1,5 +1,6 @@
 package org.tallystick.internal.engine;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,8 @@ import org.tallystick.spi.transport.Topic;
  * Keeps evidence of equivocation from this node's engine and from peers, and passes it on: each is verified before it is
  * believed, kept before it is spread, and spread once. A validator is worth a few proofs an epoch, and the whole ledger a
  * bounded number. When there is no more room, the first proof against a validator replaces the oldest one of a validator
- * with several; so no validator can hide behind many proofs against others. What comes beyond is dropped.
+ * with several; so no validator can hide behind many proofs against others. If there is none, it replaces a proof
+ * of the earliest epoch, if that is before its own; so the signers of a fork always fit. What comes beyond is dropped.
  */
 public final class EvidencePool {
     /** Proofs kept against one validator in one epoch. */
@@ -46,7 +48,9 @@ public final class EvidencePool {
     static final int MAX = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(EvidencePool.class);
-    private static final int MAX_WAITING = 64;
+    /** Of gossip: room for the proofs against a whole validator set, which a fork brings at once. */
+    private static final int MAX_WAITING_KIB = 2 * MAX;
+
     private static final int MAX_GREETING = 16;
 
     private record Guilt(long epoch, PublicKey validator) {}
@@ -61,6 +65,7 @@ public final class EvidencePool {
     private final NodeLifecycle lifecycle;
     private final Executor thread;
     private final PeerTaskQueue waiting; // gossip is not reliable, and others have what is dropped too
+    private final ForkInquiry forks;
     private final Map<Hash, Evidence> kept = new LinkedHashMap<>(); // guarded by itself; oldest first
     private final Map<Guilt, Integer> guilt = new HashMap<>(); // guarded by kept; looked up, never iterated
 
@@ -82,8 +87,21 @@ public final class EvidencePool {
         this.peerNetwork = peerNetwork;
         this.lifecycle = lifecycle;
         this.thread = runtime.serial("evidence");
-        this.waiting = PeerTaskQueue.ofMessages(thread, MAX_WAITING, MAX_WAITING);
+        this.waiting = PeerTaskQueue.ofMessages(thread, MAX_WAITING_KIB, MAX_WAITING_KIB);
+        this.forks = new ForkInquiry(
+                this,
+                chain,
+                judge,
+                peerNetwork,
+                runtime,
+                thread,
+                genesis.trustingPeriod().isPresent());
         load();
+    }
+
+    /** Finds the evidence of a fork for this pool. */
+    public ForkInquiry forks() {
+        return forks;
     }
 
     private void load() {
@@ -114,7 +132,7 @@ public final class EvidencePool {
     /** Whether a proof is worth asking for. */
     public boolean wants(Hash id) {
         synchronized (kept) {
-            return !kept.containsKey(id) && (kept.size() < MAX || kept.size() > guilt.size());
+            return !kept.containsKey(id);
         }
     }
 
@@ -139,7 +157,7 @@ public final class EvidencePool {
 
     /** A peer shows a proof. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
-        waiting.add(from, 0, () -> consider(from, claimedId, payload));
+        waiting.add(from, payload.length, () -> consider(from, claimedId, payload));
     }
 
     private void consider(NodeId from, Hash claimedId, byte[] payload) {
@@ -168,6 +186,21 @@ public final class EvidencePool {
         }
     }
 
+    /** Keeps unverified evidence if it is the first against its validator in its epoch. False if that is no proof. On the thread. */
+    boolean convict(Evidence evidence) {
+        synchronized (kept) {
+            if (guilt.containsKey(guiltOf(evidence))) {
+                return true;
+            }
+        }
+        boolean isProof = isProof(evidence);
+        if (isProof) {
+            LOG.warn("a fork in epoch {} convicts {}: {}", evidence.epoch(), evidence.validator(), evidence.kind());
+            keep(evidence);
+        }
+        return isProof;
+    }
+
     private boolean isProof(Evidence evidence) {
         return config(evidence.epoch())
                 .filter(config -> judge.proves(evidence, config.validators(), signatures))
@@ -181,25 +214,31 @@ public final class EvidencePool {
     private boolean hasRoom(Evidence evidence) {
         synchronized (kept) {
             int proofs = guilt.getOrDefault(guiltOf(evidence), 0);
-            return kept.size() < MAX ? proofs < MAX_OF_ONE : proofs == 0;
+            return kept.size() < MAX
+                    ? proofs < MAX_OF_ONE
+                    : proofs == 0 && superfluous(evidence).isPresent();
         }
     }
 
-    /** The proof to be replaced by a new one; empty when there is room. On the thread. */
-    private Optional<Hash> superfluous() {
+    /** The proof to be replaced by a new one; empty when there is room, or each is worth as much. On the thread. */
+    private Optional<Hash> superfluous(Evidence newer) {
         synchronized (kept) {
             return kept.size() < MAX
                     ? Optional.empty()
                     : kept.entrySet().stream()
                             .filter(each -> guilt.get(guiltOf(each.getValue())) > 1)
-                            .map(Map.Entry::getKey)
-                            .findFirst();
+                            .findFirst()
+                            .or(() -> kept.entrySet().stream()
+                                    .filter(each -> each.getValue().epoch() < newer.epoch())
+                                    .min(Comparator.comparingLong(
+                                            each -> each.getValue().epoch())))
+                            .map(Map.Entry::getKey);
         }
     }
 
     private void forget(Hash id) {
         synchronized (kept) {
-            guilt.merge(guiltOf(kept.remove(id)), -1, Integer::sum);
+            guilt.computeIfPresent(guiltOf(kept.remove(id)), (of, proofs) -> proofs > 1 ? proofs - 1 : null);
         }
     }
 
@@ -214,7 +253,7 @@ public final class EvidencePool {
         if (!lifecycle.isAlive() || !wants(id) || !hasRoom(evidence)) {
             return;
         }
-        Optional<Hash> given = superfluous();
+        Optional<Hash> given = superfluous(evidence);
         WriteBatch batch = new WriteBatch().put(ColumnFamily.EVIDENCE, id.toArray(), encoded.toArray());
         given.ifPresent(old -> batch.delete(ColumnFamily.EVIDENCE, old.toArray()));
         try {

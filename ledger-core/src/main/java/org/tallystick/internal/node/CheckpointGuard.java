@@ -1,5 +1,7 @@
 package org.tallystick.internal.node;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Health.Failure;
@@ -8,16 +10,44 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.StorageException;
 
 /** Keeps a node from running on a chain that contradicts its operator's checkpoint. */
 record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
+    /**
+     * Rejects a node that would take its next blocks from validators who may have unbonded: its last block and its checkpoint are
+     * both older than the trusting period. A node that holds a quorum alone relies on no other.
+     */
+    static void requireRecent(SyncLimits limits, BlockState head, NodeId self, long nowMs) {
+        ValidatorSet validators = head.epochInfo().config().validators();
+        if (limits.trustingPeriod().isEmpty()
+                || validators.powerOf(i -> validators.get(i).node().equals(self)) >= validators.quorum()) {
+            return;
+        }
+        Duration period = limits.trustingPeriod().get();
+        Instant headTime = Instant.ofEpochMilli(head.header().timestamp());
+        Optional<Checkpoint> ahead = limits.checkpoint().filter(given -> given.height() > head.height());
+        Instant since =
+                ahead.flatMap(Checkpoint::trust).map(Checkpoint.Trust::since).orElse(headTime);
+        if (Duration.between(since, Instant.ofEpochMilli(nowMs)).compareTo(period) >= 0) {
+            throw new LedgerException(
+                    "the newest block that this node trusts is of " + since
+                            + ", longer ago than the trusting period of " + period
+                            + ", so its validators may have unbonded and"
+                            + " signed another history; give the node a recent checkpoint from a member that you trust. If the"
+                            + " whole ledger has stood still since, open it once with a longer trusting period (the setting trusting-days)");
+        }
+    }
+
     /** Checks the checkpoint against the ledger, and against the stored chain if that has reached its height. */
     void requireFits(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();

@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -63,7 +65,6 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
-import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -151,7 +152,7 @@ public final class NodeFactory {
         openStore();
         admitTransactions();
         processBlocks();
-        config.syncLimits().checkpoint().ifPresent(this::guard);
+        guardTrust();
         synchronize();
         repairStore();
         connectPeers();
@@ -185,13 +186,9 @@ public final class NodeFactory {
                 .<Signer>map(key -> new PatientSigner(key, lifecycle))
                 .toList();
         EngineContext context = new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys);
-        driver = new ConsensusDriver(
-                new CheckpointGate(config.engine().create(context), checkpointHeight()), runtime, lifecycle);
-    }
-
-    /** The height of the operator's checkpoint; 0 without one. */
-    private long checkpointHeight() {
-        return config.syncLimits().checkpoint().map(Checkpoint::height).orElse(0L);
+        CheckpointGate gate =
+                new CheckpointGate(config.engine().create(context), syncLimits().checkpointHeight());
+        driver = new ConsensusDriver(gate, runtime, lifecycle);
     }
 
     private void admitTransactions() {
@@ -255,14 +252,17 @@ public final class NodeFactory {
         committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, owner.meters().sync);
     }
 
-    private void guard(Checkpoint checkpoint) {
-        CheckpointGuard guard = new CheckpointGuard(checkpoint, lifecycle);
-        guard.requireFits(genesis, chain, config.engine());
-        committer.listen(step -> guard.finalized(step.blocks()));
+    private void guardTrust() {
+        config.syncLimits().checkpoint().ifPresent(checkpoint -> {
+            CheckpointGuard guard = new CheckpointGuard(checkpoint, lifecycle);
+            guard.requireFits(genesis, chain, config.engine());
+            committer.listen(step -> guard.finalized(step.blocks()));
+        });
+        CheckpointGuard.requireRecent(config.syncLimits(), chain.head(), self, runtime.wallClockMillis());
     }
 
     private void synchronize() {
-        LongAccumulator known = new LongAccumulator(Math::max, checkpointHeight()); // of final blocks
+        LongAccumulator known = new LongAccumulator(Math::max, syncLimits().checkpointHeight()); // of final blocks
         recovery = new GovernanceRecovery(
                 genesis,
                 chain,
@@ -274,13 +274,14 @@ public final class NodeFactory {
                 clock,
                 () -> Math.max(known.get(), driver.status().finalHeight()),
                 owner.recoveries());
+        Consumer<Failure> forked = failure -> evidence.forks().beforeFailing(() -> lifecycle.fail(failure));
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Tools(
                 runtime,
                 chain,
                 () -> chain.head().epochInfo().config(),
                 config.engine()::finalityVerifier,
                 config.verifier(),
-                new CertifiedBlockImporter(chain, lifecycle, processor, ledgerThread, committer, recovery),
+                new CertifiedBlockImporter(chain, forked, processor, ledgerThread, committer, recovery),
                 syncSender(),
                 new SnapshotStage(store),
                 known,

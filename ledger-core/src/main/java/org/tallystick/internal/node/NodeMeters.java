@@ -95,7 +95,8 @@ final class NodeMeters {
                     names.get(i) + suffix,
                     present.get(i),
                     proposed.getOrDefault(key, 0L),
-                    signed.getOrDefault(key, 0L)));
+                    signed.getOrDefault(key, 0L),
+                    validators.power(i)));
         }
         return new Metrics(
                 health,

@@ -17,6 +17,7 @@ import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ConsensusMessageReceiver;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.engine.ForkInquiry;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.TransactionAdmission;
@@ -144,10 +145,14 @@ final class PeerMessageRouter implements NetworkListener {
         switch (kind) {
             case CONSENSUS -> {
                 syncer.presence().heard(from);
-                messages.received(from, payload);
+                if (ForkInquiry.isTestimony(payload)) {
+                    evidence.forks().received(from, payload);
+                } else {
+                    messages.received(from, payload);
+                }
             }
             case ATTACHMENT -> attachments.accept(from, payload);
-            case STATUS -> syncer.status(from, payload);
+            case STATUS -> syncer.status(from, payload, evidence.forks()::compare);
             case SYNC_REQUEST -> server.request(from, payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> syncer.response(from, payload));
         }

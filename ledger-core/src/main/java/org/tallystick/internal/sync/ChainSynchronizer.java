@@ -26,6 +26,7 @@ import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
@@ -67,6 +68,11 @@ public final class ChainSynchronizer {
 
         /** Reports a peer that broke the rules. */
         void penalize(NodeId peer, String reason);
+    }
+
+    /** Hears of the last final block that a peer claims to have. */
+    public interface HeadListener {
+        void claimed(NodeId peer, long height, Hash block);
     }
 
     /**
@@ -144,8 +150,8 @@ public final class ChainSynchronizer {
         });
     }
 
-    /** A peer reports its height. */
-    public void status(NodeId peer, byte[] payload) {
+    /** A peer reports its height; {@code heads} hears on the thread which block it names there. */
+    public void status(NodeId peer, byte[] payload, HeadListener heads) {
         statuses.add(peer, payload.length, () -> {
             try {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
@@ -157,6 +163,7 @@ public final class ChainSynchronizer {
                 if (isNews && status.height() > tools.chain().head().height()) {
                     afterGrace(); // what others claim has been looked at when they claimed it
                 }
+                heads.claimed(peer, status.height(), status.head());
             } catch (MalformedException e) {
                 tools.sender().penalize(peer, e.getMessage());
             }

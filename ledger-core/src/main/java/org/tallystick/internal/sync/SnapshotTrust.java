@@ -1,5 +1,6 @@
 package org.tallystick.internal.sync;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.internal.execution.BlockState;
@@ -50,6 +51,8 @@ record SnapshotTrust(ChainSynchronizer.Tools tools) {
     }
 
     private LightClient client(Checkpoint trusted) {
-        return LightClient.at(trusted, tools.finality()).with(tools.signatures());
+        return LightClient.at(trusted, tools.finality())
+                .with(tools.signatures())
+                .with(() -> Instant.ofEpochMilli(tools.runtime().wallClockMillis()));
     }
 }

@@ -118,4 +118,12 @@ public sealed interface Effect {
      * @param second a signed message that no honest validator signs beside the first
      */
     record ReportEquivocation(int validator, String kind, Bytes first, Bytes second) implements Effect {}
+
+    /**
+     * Keep a certificate that is not stored beside a block, to compare it with those of another branch after a fork. The node
+     * keeps it in memory, within a bound. See {@link EvidenceVerifier#conflicts}.
+     *
+     * @param ofLastFinal whether it is of the round of the last final block; it then replaces the last such one of its epoch
+     */
+    record KeepCertificate(Bytes certificate, boolean ofLastFinal) implements Effect {}
 }

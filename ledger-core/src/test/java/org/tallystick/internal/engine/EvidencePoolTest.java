@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EvidenceCodec;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
@@ -15,11 +17,14 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EvidenceVerifier;
+import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -78,9 +83,13 @@ class EvidencePoolTest {
                 Bytes.utf8("other " + number));
     }
 
-    private void offer(Evidence evidence) {
+    private void enqueue(Evidence evidence) {
         keeper.offered(
                 PEER, EvidenceCodec.id(evidence), EvidenceCodec.encode(evidence).toArray());
+    }
+
+    private void offer(Evidence evidence) {
+        enqueue(evidence);
         scheduler.run(1_000_000_000);
     }
 
@@ -122,14 +131,45 @@ class EvidencePoolTest {
 
     @Test
     void aFloodOfGossipIsBoundedAndCostsNothingElse() {
+        Bytes large = Bytes.wrap(new byte[Evidence.MAX_MESSAGE]);
         for (int i = 0; i < 1_000; i++) {
-            Evidence proof = evidence(MockSigner.numbered(i).publicKey(), "proven", i);
-            keeper.offered(
-                    PEER, EvidenceCodec.id(proof), EvidenceCodec.encode(proof).toArray());
+            PublicKey guilty = MockSigner.numbered(i).publicKey();
+            enqueue(Evidence.of(
+                    GenesisCodec.chainId(genesis), genesis.engine(), 0, guilty, "proven", large, Bytes.utf8("other")));
         }
         scheduler.run(1_000_000_000);
-        assertThat(keeper.all()).hasSize(64);
+        assertThat(keeper.all()).hasSizeBetween(64, 128);
         assertThat(network.penalized).isEmpty();
+    }
+
+    @Test
+    void theProofsAgainstAWholeValidatorSetMayComeAtOnce() {
+        for (int i = 0; i < EvidencePool.MAX; i++) {
+            enqueue(evidence(MockSigner.numbered(i).publicKey(), "proven", i));
+        }
+        scheduler.run(1_000_000_000);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX);
+    }
+
+    @Test
+    void inAFullPoolAProofReplacesOneOfAnEarlierEpochOnly() {
+        LedgerConfig next = genesis.config().next(genesis.validators().validators());
+        byte[] epochOne =
+                new CanonicalWriter(16).raw(Bytes.utf8("config")).u64(1).toArray();
+        store.commit(new WriteBatch()
+                .put(ColumnFamily.META, epochOne, ConfigCodec.encode(next).toArray()));
+        for (int i = 0; i <= EvidencePool.MAX; i++) {
+            enqueue(evidence(MockSigner.numbered(i).publicKey(), "proven", i));
+        }
+        Evidence first = evidence(GUILTY, "proven", 1);
+        Evidence later =
+                new Evidence(first.chainId(), first.engine(), 1, GUILTY, "proven", first.first(), first.second());
+        offer(later);
+        assertThat(keeper.all())
+                .hasSize(EvidencePool.MAX)
+                .endsWith(later)
+                .noneMatch(kept -> kept.validator()
+                        .equals(MockSigner.numbered(EvidencePool.MAX).publicKey()));
     }
 
     @Test

@@ -182,6 +182,29 @@ class NodeTrustTest {
     }
 
     @Test
+    void aNodeThatDependsOnOthersOpensOnlyOnARecentBlockOrCheckpoint() {
+        Duration period = Duration.ofDays(10); // the genesis is years old
+        SoloLedger joining = new SoloLedger().absentValidator();
+        Checkpoint first = Checkpoint.of(joining.genesis());
+        Checkpoint later = new Checkpoint(first.chainId(), 500, first.chainId(), first.config());
+        Instant now = Instant.now();
+
+        for (Checkpoint stale : List.of(first, later, later.trustedFor(now.minus(period), period.multipliedBy(2)))) {
+            assertThatThrownBy(() -> open(joining, stale, period).close())
+                    .hasMessageContaining("give the node a recent checkpoint");
+        }
+        open(joining, later.trustedFor(now, period), period).close();
+        open(joining, first, Checkpoint.Trust.MAX_PERIOD).close();
+        SoloLedger alone = new SoloLedger();
+        open(alone, Checkpoint.of(alone.genesis()), period).close();
+    }
+
+    private static Ledger open(SoloLedger solo, Checkpoint trusted, Duration period) {
+        return solo.syncLimits(SyncLimits.DEFAULT.with(Optional.of(trusted)).trustingFor(Optional.of(period)))
+                .open();
+    }
+
+    @Test
     void theEngineLearnsOfPendingCallsWhenTheCheckpointIsReached() {
         List<EngineEvent> seen = new ArrayList<>();
         ConsensusProtocol engine = new ConsensusProtocol() {

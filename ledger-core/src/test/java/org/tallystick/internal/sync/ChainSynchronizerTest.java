@@ -138,7 +138,7 @@ class ChainSynchronizerTest {
 
     private void connect(NodeId peer, long height) {
         syncer.connected(peer);
-        syncer.status(peer, SyncCodec.status(height, Hash.ZERO, new BitSet()));
+        syncer.status(peer, SyncCodec.status(height, Hash.ZERO, new BitSet()), (by, at, block) -> {});
     }
 
     private StoredBlock blockAt(long height, boolean certified) {
@@ -227,7 +227,7 @@ class ChainSynchronizerTest {
         assertThat(syncer.blocksRemoved()).isTrue();
         assertThat(syncer.target()).isEqualTo(5_000);
         int before = asked.size();
-        syncer.status(SECOND, SyncCodec.status(6_001, Hash.ZERO, new BitSet()));
+        syncer.status(SECOND, SyncCodec.status(6_001, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         run(Duration.ofSeconds(60));
         assertThat(asked).hasSize(before);
         connect(peer(3), 5_000);
@@ -280,13 +280,33 @@ class ChainSynchronizerTest {
     }
 
     @Test
+    void claimsOfHeightAndOfPresenceCountByPower() {
+        List<Validator> members = new ArrayList<>();
+        PeerHeights claims = new PeerHeights();
+        Presence presence = new Presence();
+        for (int i = 0; i < 6; i++) {
+            members.add(new Validator("v" + i, MockSigner.numbered(100 + i).publicKey(), peer(i)));
+        }
+        ValidatorSet validators = new ValidatorSet(0, members, List.of(1L, 1L, 1L, 10L, 1L, 1L));
+        for (int i = 0; i < 4; i++) { // three light liars, who also say that they hear validator 4
+            claims.connected(peer(i));
+            claims.stands(peer(i), i < 3 ? 1L << 50 : 70);
+            presence.connected(peer(i));
+            BitSet heard = BitSet.valueOf(new long[] {i < 3 ? 0b11111 : 0b1111});
+            presence.reported(peer(i), new SyncCodec.StatusMessage(0, Hash.ZERO, heard, false));
+        }
+        assertThat(claims.credible(validators)).isEqualTo(70);
+        assertThat(presence.present(validators, peer(5), true).stream()).containsExactly(0, 1, 2, 3, 5);
+    }
+
+    @Test
     void peerThatHasNotTheNextBlockYetIsNotTakenForOneThatHasRemovedIt() {
         connect(FIRST, 5);
         run(Duration.ofSeconds(1));
         answer();
         run(Duration.ofSeconds(1));
         assertThat(syncer.blocksRemoved()).isFalse();
-        syncer.status(FIRST, SyncCodec.status(6, Hash.ZERO, new BitSet()));
+        syncer.status(FIRST, SyncCodec.status(6, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         run(Duration.ofSeconds(1));
         assertThat(asked).hasSize(2);
     }
@@ -297,7 +317,7 @@ class ChainSynchronizerTest {
         connect(SECOND, 5);
         for (int i = 0; i < 20; i++) {
             run(Duration.ofSeconds(1));
-            syncer.status(FIRST, SyncCodec.status(Long.MAX_VALUE - i, Hash.ZERO, new BitSet()));
+            syncer.status(FIRST, SyncCodec.status(Long.MAX_VALUE - i, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         }
         assertThat(asked).extracting(Asked::peer).contains(SECOND);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,6 +92,13 @@ final class CheckProofCommand {
     private Path nextCheckpointFile;
 
     @Option(
+            names = "--trusting-days",
+            paramLabel = "DAYS",
+            description =
+                    "Refuse a genesis or checkpoint that is older. Default: with staking 2/3 of the unbonding delay.")
+    private Integer trustingDays;
+
+    @Option(
             names = "--accept-recovery",
             paramLabel = "ID",
             description = "Follow the recovery with this id, which the present governors have confirmed.")
@@ -136,6 +144,9 @@ final class CheckProofCommand {
     private int check(Tallystick program) throws IOException {
         Genesis genesis = GenesisFile.load(genesisFile);
         LightClient client = lightClient(genesis, Optional.ofNullable(checkpointFile), recoveries);
+        if (trustingDays != null) {
+            client = client.movedTo(withPeriod(genesis, client.trusted()));
+        }
         Bytes content = read(file);
         try {
             return NotaryProof.isOne(content) || !documents.isEmpty()
@@ -144,6 +155,19 @@ final class CheckProofCommand {
         } catch (ProvesNothing refusal) {
             return refuse(program, refusal.reason, refusal.getMessage());
         }
+    }
+
+    private Checkpoint withPeriod(Genesis genesis, Checkpoint trusted) {
+        if (trustingDays < 1 || trustingDays > Checkpoint.Trust.MAX_PERIOD.toDays()) {
+            throw Exit.USAGE.because("--trusting-days is from 1 to " + Checkpoint.Trust.MAX_PERIOD.toDays());
+        }
+        Instant since = trusted.height() == 0
+                ? Instant.ofEpochMilli(genesis.timestamp())
+                : trusted.trust()
+                        .orElseThrow(() -> new LedgerException(checkpointFile + " does not state the time of its block,"
+                                + " so --trusting-days cannot be applied to it."))
+                        .since();
+        return trusted.trustedFor(since, Duration.ofDays(trustingDays));
     }
 
     private int checkOfLedger(Tallystick program, Genesis genesis, LightClient client, Bytes content)
@@ -276,6 +300,9 @@ final class CheckProofCommand {
             Checkpoint later = Checkpoint.read(read(checkpointFile));
             if (!later.chainId().equals(first.chainId())) {
                 throw new LedgerException(checkpointFile + " is a checkpoint of another ledger, " + later.chainId());
+            }
+            if (first.trust().isPresent() && later.trust().isEmpty()) {
+                throw new LedgerException(checkpointFile + " never expires, as a checkpoint of this ledger must.");
             }
             return later;
         } catch (MalformedException e) {

@@ -268,7 +268,9 @@ final class ProofReport {
 
     /** Names what the reader has to trust for the proof to hold. */
     private void trustAnchor(Proof proof) {
-        boolean fromGenesis = trusted.equals(Checkpoint.of(genesis));
+        boolean fromGenesis = trusted.height() == 0
+                && trusted.block().equals(Hash.ZERO)
+                && trusted.config().equals(genesis.config());
         String anchor = fromGenesis ? "the genesis" : "the checkpoint at block " + trusted.height();
         int attestedSteps = proof.steps().size() - verified.recoveries().size();
         if (attestedSteps > 0) {
@@ -284,6 +286,7 @@ final class ProofReport {
                     + trusted.config().epoch()
                     + ". Take that id from a member that you trust, not from the proof's sender.");
         }
+        trusted.expiry().ifPresent(end -> lines.add("The trust in " + anchor + " ends at " + end + "."));
         BlockHeader attested = proof.attested();
         if (!attested.nextConfigHash().equals(attested.configHash())) {
             lines.add("Block " + attested.height()

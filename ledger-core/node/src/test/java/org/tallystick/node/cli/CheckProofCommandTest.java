@@ -167,6 +167,26 @@ class CheckProofCommandTest {
     }
 
     @Test
+    void anExpiredCheckpointIsRefusedWithItsRemedyUnlessTheReaderTrustsLonger() throws IOException {
+        Checkpoint first = Checkpoint.of(ledger.genesis());
+        Checkpoint old = new Checkpoint(first.chainId(), succeeded.attested().height(), Hash.ZERO, first.config())
+                .trustedFor(Instant.now().minus(Duration.ofDays(11)), Duration.ofDays(10));
+        String checkpoint =
+                Files.write(directory.resolve("old"), old.toBytes().toArray()).toString();
+        String proof = Files.write(
+                        directory.resolve("late.proof"), reverted.toBytes().toArray())
+                .toString();
+        String genesis = directory.resolve("genesis.json").toString();
+        StringWriter out = new StringWriter();
+
+        assertThat(checkProof(new PrintWriter(out, true), proof, "--genesis", genesis, "--checkpoint", checkpoint))
+                .isEqualTo(1);
+        assertThat(out.toString()).contains("EXPIRED", "take a recent checkpoint");
+        assertThat(verify(reverted, 4, "did NOT succeed", "--checkpoint", checkpoint, "--trusting-days", "12"))
+                .contains("ends at " + old.expiry().orElseThrow().plus(Duration.ofDays(2)));
+    }
+
+    @Test
     void theNameOfAProofBringsNoOptions() throws IOException {
         Path options = Files.writeString(directory.resolve("options"), "--version");
         String genesis = directory.resolve("genesis.json").toString();

@@ -26,6 +26,7 @@ public final class LedgerNodes implements SimNodes {
     private final SimEngine engine;
     private final GovernanceContract governance;
     private final IntFunction<Contract<?>> tokens;
+    private Contract<?> staking; // guarded by this
 
     /** Nodes with an engine, or with a spoilt one where the cluster says so. */
     public LedgerNodes(SimEngine engine) {
@@ -52,8 +53,7 @@ public final class LedgerNodes implements SimNodes {
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
         if (parts.genesis().staking().isPresent()) {
-            contracts.replaceAll(contract ->
-                    contract.id().equals(StakingContract.ID) ? BuiltInContracts.staking(engine.engine()) : contract);
+            contracts.replaceAll(contract -> contract.id().equals(StakingContract.ID) ? staking() : contract);
         }
         return SoloLedger.open(
                 new NodeConfig(
@@ -74,6 +74,14 @@ public final class LedgerNodes implements SimNodes {
                         SimContracts.policy(parts.consents())),
                 Retention.ARCHIVE,
                 holder);
+    }
+
+    /** Made once, as that costs more than the rest of opening a node. */
+    private synchronized Contract<?> staking() {
+        if (staking == null) {
+            staking = BuiltInContracts.staking(engine.engine());
+        }
+        return staking;
     }
 
     @Override

@@ -230,7 +230,7 @@ public record Scenario(
      * A source of chance for a seed and a purpose. The seed is mixed first, as a multiple of it would set the sources of
      * neighbouring seeds on one and the same sequence, a step apart.
      */
-    private static SplittableRandom chance(long seed, int purpose) {
+    static SplittableRandom chance(long seed, int purpose) {
         return new SplittableRandom(new SplittableRandom(seed).nextLong() + purpose);
     }
 

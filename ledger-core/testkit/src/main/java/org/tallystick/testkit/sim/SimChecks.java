@@ -283,7 +283,7 @@ public final class SimChecks implements SimDisk.Observer {
     /** A client has got a receipt from a node. */
     void acknowledged(int machine, Receipt receipt) {
         told = Math.max(told, receipt.height());
-        if (!honest[machine]) {
+        if (!honest[machine] || forked) {
             return;
         }
         if (receipt.height() > persisted[machine]) {

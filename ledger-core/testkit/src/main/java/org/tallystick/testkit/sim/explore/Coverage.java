@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimFault;
+import org.tallystick.testkit.sim.StakeRun;
+import org.tallystick.testkit.sim.StakeScenario;
 
 /** What the scenarios of an exploration were made of. Guarded by whoever fills it. */
 public final class Coverage {
@@ -36,6 +38,29 @@ public final class Coverage {
             String name = "fault: " + fault.fault().name();
             kinds.add(name);
             strikes.merge(name, 1L, Long::sum);
+        }
+        kinds.forEach(kind -> runs.merge(kind, 1L, Long::sum));
+    }
+
+    /** What a run with stake has beyond its outline. */
+    void add(StakeScenario scenario, StakeRun.Ending ending) {
+        TreeSet<String> kinds = new TreeSet<>();
+        scenario.moves()
+                .forEach(move -> kinds.add("stake: " + move.kind().name().toLowerCase(Locale.ROOT)));
+        if (3 * scenario.shape().faulty() >= scenario.shape().validators()) {
+            kinds.add("faulty: a third by number");
+        }
+        if (ending.epochs().stream().anyMatch(set -> Collections.max(set.powers()) >= set.quorum())) {
+            kinds.add("stake: one has a quorum");
+        }
+        if (ending.epochs().size() > 1) {
+            kinds.add("stake: election");
+            strikes.merge("stake: election", ending.epochs().size() - 1L, Long::sum);
+        }
+        ending.evidence().forEach(proof -> kinds.add("fork: " + proof.kind()));
+        if (ending.evidence().stream()
+                .anyMatch(proof -> proof.epoch() < ending.epochs().size() - 1)) {
+            kinds.add("fork: in an earlier epoch");
         }
         kinds.forEach(kind -> runs.merge(kind, 1L, Long::sum));
     }

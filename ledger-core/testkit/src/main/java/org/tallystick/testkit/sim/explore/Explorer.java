@@ -7,11 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.tallystick.model.Evidence;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.SimNodes;
 import org.tallystick.testkit.sim.SimRun;
+import org.tallystick.testkit.sim.StakeRun;
+import org.tallystick.testkit.sim.StakeScenario;
 
 /** Plays random scenarios, several at once, and shrinks those that go wrong. */
 public final class Explorer {
@@ -27,6 +31,7 @@ public final class Explorer {
      * @param shrinking how many smaller scenarios may be tried for each failing one; 0 for none
      * @param beyond whether one validator more is faulty than the protocol bears: there may be forks then, and their
      *     culprits must be named; nothing is shrunk
+     * @param stake whether stake elects the validators, in the scenarios of {@link StakeScenario}; nothing is shrunk
      */
     public record Plan(
             SimEngine engine,
@@ -36,7 +41,8 @@ public final class Explorer {
             long processorNanos,
             int findings,
             int shrinking,
-            boolean beyond) {}
+            boolean beyond,
+            boolean stake) {}
 
     /**
      * What came of it.
@@ -137,8 +143,13 @@ public final class Explorer {
 
     private void work() {
         try {
+            SimNodes nodes = new LedgerNodes(plan.engine());
             for (long seed = next(); seed >= 0; seed = next()) {
-                play(seed);
+                if (plan.stake()) {
+                    playWithStake(seed, nodes);
+                } else {
+                    play(seed);
+                }
             }
         } catch (RuntimeException | Error e) {
             fail(e);
@@ -176,6 +187,40 @@ public final class Explorer {
         note(scenario, result, spent, finding);
     }
 
+    private void playWithStake(long seed, SimNodes nodes) {
+        StakeScenario scenario =
+                plan.beyond() ? StakeScenario.forking(seed, plan.engine()) : StakeScenario.random(seed, plan.engine());
+        long before = PROCESSOR.getCurrentThreadCpuTime();
+        StakeRun.Ending ending;
+        try {
+            ending = plan.beyond() ? StakeRun.fork(scenario, nodes) : StakeRun.play(scenario, nodes);
+        } catch (RuntimeException | Error e) {
+            throw new IllegalStateException("seed " + seed + " broke the simulator", e);
+        }
+        noteWithStake(scenario, ending, PROCESSOR.getCurrentThreadCpuTime() - before);
+    }
+
+    private synchronized void noteWithStake(StakeScenario scenario, StakeRun.Ending ending, long spent) {
+        if (!ending.evidence().isEmpty()) {
+            noteFork(ending.evidence().stream()
+                    .map(Evidence::validator)
+                    .distinct()
+                    .count());
+        }
+        coverage.add(scenario, ending);
+        Scenario outline = scenario.outline();
+        Finding finding = ending.run().violations().stream()
+                .map(wrong -> new Finding(scenario.seed(), wrong, outline, outline, wrong, 0))
+                .findFirst()
+                .orElse(null);
+        note(outline, ending.run(), spent, finding);
+    }
+
+    private void noteFork(long named) {
+        fewestCulprits = forks == 0 ? named : Math.min(fewestCulprits, named);
+        forks++;
+    }
+
     private void playBeyond(long seed) {
         Scenario scenario = Scenario.beyond(seed, plan.engine());
         long before = PROCESSOR.getCurrentThreadCpuTime();
@@ -192,9 +237,7 @@ public final class Explorer {
 
     private synchronized void noteBeyond(Scenario scenario, SimRun.Blame blame, long spent, String wrong) {
         if (blame.forked()) {
-            long named = blame.culprits().size();
-            fewestCulprits = forks == 0 ? named : Math.min(fewestCulprits, named);
-            forks++;
+            noteFork(blame.culprits().size());
         }
         if (wrong != null) {
             findings.add(new Finding(scenario.seed(), wrong, scenario, scenario, wrong, 0));

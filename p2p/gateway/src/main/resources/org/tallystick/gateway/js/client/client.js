@@ -8,7 +8,7 @@ import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { verifyProof } from './proofs.js';
+import { renewingTrust, verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
@@ -36,6 +36,7 @@ import { encodeCall } from './values.js';
  * @property {boolean} [takesGatewayTime] goes by the gateway's time once that refuses a token for its time. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
+ * @property {number} [trustingPeriodMs] as `verifyProof` takes it
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
  * @property {string} [authorities] as `verifyProof` takes them, for all proofs of this client
  */
@@ -98,7 +99,6 @@ async function fetchContracts(connection) {
 export async function connect(url, options = {}) {
   requireCrypto();
   const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
-  const { checkpoint, acceptRecoveries = [], authorities } = options;
   const { origin, pathname } = new URL(url, globalThis.location?.href);
   const clock = options.takesGatewayTime ? settableClock(now) : { now };
   const caller = {
@@ -115,8 +115,8 @@ export async function connect(url, options = {}) {
   const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
-  trustAnchor(genesis, checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
-  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries, authorities, now }, options.payment);
+  trustAnchor(genesis, options.checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
+  return new Client(caller, genesis, contracts, renewingTrust(options), options.payment);
 }
 
 /** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */
@@ -393,10 +393,11 @@ export class Client {
    * @param {QueryParameters} [parameters]
    */
   async #prove(path, parameters = {}) {
-    const { epoch } = trustAnchor(this.genesis, this.trust.checkpoint).config;
+    const trust = { ...this.trust }; // another proof may renew the checkpoint meanwhile
+    const { epoch } = trustAnchor(this.genesis, trust.checkpoint).config;
     const query = queryString({ ...parameters, since: epoch > 0 ? epoch : undefined });
     const file = await this.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
-    return verifyProof(this.genesis, file, this.trust);
+    return verifyProof(this.genesis, file, trust);
   }
 
   /**

@@ -55,12 +55,11 @@ export async function readHeader(bytes) {
 }
 
 /**
- * The votes that make a block final: all but the most validators that may be faulty.
- * @param {number} validators
+ * The bounds of a validator set keep three times any sum of its powers exact.
+ * @param {number[]} powers
  */
-function quorumOf(validators) {
-  const maxFaulty = Math.floor((validators - 1) / 3);
-  return validators - maxFaulty;
+function sumOf(powers) {
+  return powers.reduce((sum, power) => sum + power, 0);
 }
 
 /**
@@ -77,7 +76,7 @@ function hasBit(bitmap, index) {
  * @param {Header} header
  * @param {Config} config
  */
-function readCertificate(input, header, { epoch, validators }) {
+function readCertificate(input, header, { epoch, validators, powers }) {
   input.expect('version of a certificate', ENVELOPE_VERSION);
   input.expect('flags of a certificate', NO_FLAGS);
   input.expect('chain id of a certificate', header.chainId);
@@ -96,21 +95,21 @@ function readCertificate(input, header, { epoch, validators }) {
   const votes = validators
     .filter((_, index) => hasBit(signers, index))
     .map((validator) => ({ validator, signature: input.bytes(U16) }));
-  return { view, votes };
+  return { view, votes, power: sumOf(powers.filter((_, index) => hasBit(signers, index))) };
 }
 
 /**
- * Checks that a quorum of validators has voted to finalize a block.
+ * Checks that validators with more than two thirds of the voting power have voted to finalize a block.
  * @param {Header} header
  * @param {Uint8Array} certificate
  * @param {Config} config of the block's epoch
  * @returns {Promise<string[]>} the names of the validators that signed
  */
 export async function checkCertificate(header, certificate, config) {
-  const { view, votes } = ByteReader.whole(certificate, (input) => readCertificate(input, header, config));
+  const { view, votes, power } = ByteReader.whole(certificate, (input) => readCertificate(input, header, config));
   const epoch = uint(U64, config.epoch);
   checkProven(header.engineFields === epoch, 'the block is of another epoch');
-  checkProven(votes.length >= quorumOf(config.validators.length), 'too few validators signed the block');
+  checkProven(3 * power > 2 * sumOf(config.powers), 'too few validators signed the block');
   const subject = [FINALIZE_VOTE, epoch, uint(U64, view), uint(U64, header.height), header.hash];
   for (const { validator, signature } of votes) {
     const isRight = await isSignedBy(validator.key, signature, [tag('cons1'), header.chainId, subject]);

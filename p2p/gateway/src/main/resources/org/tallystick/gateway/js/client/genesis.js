@@ -15,10 +15,10 @@ import { instantText } from './values.js';
  */
 
 /**
- * The configuration of an epoch. `lanes` is the parameter max_lanes, `timeZone` is a POSIX TZ rule, and `bytes` is the
- * encoding that headers hash.
- * @typedef {{epoch: number, validators: Validator[], lanes: number, timeZone: string, bytes: Uint8Array}
- *   & Governance} Config
+ * The configuration of an epoch. `powers` has the voting power of each validator, `lanes` is the parameter max_lanes, `timeZone`
+ * is a POSIX TZ rule, and `bytes` is the encoding that headers hash.
+ * @typedef {{epoch: number, validators: Validator[], powers: number[], lanes: number, timeZone: string,
+ *   bytes: Uint8Array} & Governance} Config
  */
 
 /**
@@ -30,6 +30,7 @@ import { instantText } from './values.js';
  * @property {{name: string, version: number, schema: string, code: string | null}[]} contracts `code` is the hash of
  *   the classes; a built-in contract has none, and an empty schema
  * @property {Config} config
+ * @property {number} [trustingPeriodMs] present if stake elects the validators: two thirds of the unbonding delay
  * @property {Economy} [economy] present if transactions pay fees
  */
 
@@ -40,7 +41,12 @@ import { instantText } from './values.js';
 
 /**
  * A final block and the configuration of its epoch, which a verifier trusts in place of the genesis.
- * @typedef {{chainId: string, height: number, block: string, config: Config}} Checkpoint
+ * @typedef {{chainId: string, height: number, block: string, config: Config, trust?: TrustingPeriod}} Checkpoint
+ */
+
+/**
+ * For how long the validators of a checkpoint are relied on. Afterwards they may have unbonded their stake.
+ * @typedef {{since: number, periodMs: number}} TrustingPeriod `since` is the time of the block, in Unix milliseconds
  */
 
 /**
@@ -54,6 +60,12 @@ const VERSION = 1;
 const GOVERNED_GENESIS_VERSION = 2;
 const ECONOMY_GENESIS_VERSION = 3;
 const ZONED_PARAMETERS_VERSION = 2;
+const WEIGHTED_VALIDATORS_VERSION = 2;
+const EXPIRING_CHECKPOINT_VERSION = 2;
+const MAX_VALIDATORS = 1_024;
+const MAX_POWER = 2 ** 40;
+const MAX_TRUSTING_PERIOD_MS = 36_500 * 86_400_000;
+const LATEST_TRUSTED_TIME = Date.UTC(9999, 11, 31);
 const MAX_NAME_BYTES = 64;
 
 /** The names that validators and governors can have; none passes for several in a list. */
@@ -74,15 +86,20 @@ function checkMembers(members) {
 
 /**
  * @param {ByteReader} input
- * @returns {Encoded<{epoch: number, validators: Validator[]}>}
+ * @returns {Encoded<{epoch: number, validators: Validator[], powers: number[]}>}
  */
 function readValidatorSet(input) {
   const start = input.position;
-  input.expect('version of the validator set', VERSION);
+  const version = input.uint(U8, WEIGHTED_VALIDATORS_VERSION);
+  check(version >= VERSION, 'the version of the validator set is not known');
   const epoch = input.uint(U64);
   const validators = input.list(U16, () => ({ name: input.text(MAX_NAME_BYTES), key: input.key(), node: input.key() }));
   checkMembers(validators);
-  return { value: { epoch, validators }, bytes: input.since(start) };
+  check(validators.length <= MAX_VALIDATORS, 'there are too many validators');
+  const isWeighted = version === WEIGHTED_VALIDATORS_VERSION;
+  const powers = validators.map(() => (isWeighted ? input.uint(U64, MAX_POWER) : 1));
+  check(!powers.includes(0) && isWeighted === powers.some((power) => power > 1), 'the voting powers are malformed');
+  return { value: { epoch, validators, powers }, bytes: input.since(start) };
 }
 
 /**
@@ -178,7 +195,7 @@ function skipAccount(input) {
 
 /**
  * @param {ByteReader} input
- * @returns {Economy}
+ * @returns {Pick<Genesis, 'economy' | 'trustingPeriodMs'>}
  */
 function readEconomy(input) {
   const symbol = input.text();
@@ -188,8 +205,17 @@ function readEconomy(input) {
   input.skip('units_per_byte', U32);
   input.skip('target_units_per_second', U64);
   input.skip('doubling_ms', U64);
-  input.skip('the terms of staking', input.uint(U32));
-  return { symbol, minPrice };
+  const staking = input.bytes(U32);
+  return { economy: { symbol, minPrice }, ...(staking.length > 0 && { trustingPeriodMs: trustingPeriodOf(staking) }) };
+}
+
+/** @param {Uint8Array} staking the terms of staking */
+function trustingPeriodOf(staking) {
+  const input = new ByteReader(staking);
+  input.skip('max_validators', U32);
+  input.skip('min_stake', U64);
+  const unbondingMs = input.uint(U64);
+  return Math.floor((2 * unbondingMs) / 3);
 }
 
 /**
@@ -219,8 +245,19 @@ export async function readGenesis(bytes) {
     const hasEconomy = version === ECONOMY_GENESIS_VERSION;
     const isGoverned = hasEconomy ? input.flag() : version === GOVERNED_GENESIS_VERSION;
     const config = configOf(validatorSet, parameters, isGoverned ? readGovernance(input) : null);
-    return { chainId, network, time, engine, contracts, config, ...(hasEconomy && { economy: readEconomy(input) }) };
+    return { chainId, network, time, engine, contracts, config, ...(hasEconomy && readEconomy(input)) };
   });
+}
+
+/**
+ * @param {number} since
+ * @param {number} periodMs
+ * @returns {TrustingPeriod}
+ */
+function trustingPeriod(since, periodMs) {
+  const isInRange = Number.isInteger(periodMs) && periodMs >= 1 && periodMs <= MAX_TRUSTING_PERIOD_MS;
+  check(isInRange && since <= LATEST_TRUSTED_TIME, 'a trusting period is from 1 ms to 36,500 days');
+  return { since, periodMs };
 }
 
 /**
@@ -232,8 +269,10 @@ export async function readGenesis(bytes) {
 export function readCheckpoint(bytes) {
   return ByteReader.whole(bytes, (input) => {
     input.expect('mark of a checkpoint', tag('check'));
-    input.expect('version of a checkpoint', VERSION);
-    return { chainId: input.hash(), height: input.uint(U64), block: input.hash(), config: readConfig(input) };
+    const version = input.uint(U8, EXPIRING_CHECKPOINT_VERSION);
+    check(version >= VERSION, 'the version of a checkpoint is not known');
+    const fields = { chainId: input.hash(), height: input.uint(U64), block: input.hash(), config: readConfig(input) };
+    return version === VERSION ? fields : { ...fields, trust: trustingPeriod(input.uint(U64), input.uint(U64)) };
   });
 }
 
@@ -241,19 +280,29 @@ export function readCheckpoint(bytes) {
  * @param {Checkpoint} checkpoint
  * @returns {Uint8Array}
  */
-export function writeCheckpoint({ chainId, height, block, config }) {
-  return join(tag('check'), VERSION, chainId, uint(U64, height), block, config.bytes);
+export function writeCheckpoint({ chainId, height, block, config, trust }) {
+  const version = trust ? EXPIRING_CHECKPOINT_VERSION : VERSION;
+  const period = trust ? [uint(U64, trust.since), uint(U64, trust.periodMs)] : [];
+  return join(tag('check'), version, chainId, uint(U64, height), block, config.bytes, period);
 }
 
 /**
  * What verification starts from: the checkpoint if there is one, else the genesis.
  * @param {Genesis} genesis
  * @param {Uint8Array} [checkpoint]
+ * @param {number} [periodMs] a trusting period in place of that of the checkpoint or the genesis
  * @returns {Checkpoint} for the genesis with height 0 and a block hash of zeros
- * @throws {LedgerError} WRONG_CHAIN for a checkpoint of another ledger
+ * @throws {LedgerError} WRONG_CHAIN for a checkpoint of another ledger; MALFORMED if a trusting period has no beginning
  */
-export function trustAnchor({ chainId, config }, checkpoint) {
+export function trustAnchor({ chainId, config, time, trustingPeriodMs }, checkpoint, periodMs) {
+  /** @type {Checkpoint} */
   const anchor = checkpoint ? readCheckpoint(checkpoint) : { chainId, height: 0, block: ZERO_HASH, config };
   check(anchor.chainId === chainId, `the checkpoint is of the ledger ${anchor.chainId}`, 'WRONG_CHAIN');
-  return anchor;
+  const period = periodMs ?? anchor.trust?.periodMs ?? trustingPeriodMs;
+  if (period === undefined) {
+    return anchor;
+  }
+  const since = anchor.trust?.since ?? (anchor.height === 0 ? Date.parse(time) : undefined);
+  check(since !== undefined, 'the checkpoint does not state the time of its block, which a trusting period needs');
+  return { ...anchor, trust: trustingPeriod(since, period) };
 }

@@ -20,7 +20,9 @@ import { readPem } from './x509.js';
  * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
  * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
- * @property {() => number} [now] a clock in Unix milliseconds, by which an authority's certificate ends
+ * @property {number} [trustingPeriodMs] in place of that of the checkpoint or the genesis
+ * @property {(checkpoint: Uint8Array) => void} [renew] gets the checkpoint of a valid proof once half of the trusting period is over
+ * @property {() => number} [now] a clock in Unix milliseconds, by which a trusting period or an authority's certificate ends
  */
 
 /**
@@ -48,6 +50,7 @@ import { readPem } from './x509.js';
 
 const PROOF_VERSION = 1;
 const MAX_EPOCH_CHANGES = 4_096;
+const MAX_CLOCK_DRIFT_MS = 600_000;
 
 /**
  * Checks that a block is not another one than the trusted block of the same height.
@@ -139,11 +142,38 @@ async function openProof(file) {
 }
 
 /**
+ * The trusted checkpoint and the clock decide on expiry. No time in a proof does, as its signers choose those.
+ * @param {Checkpoint} trusted
+ * @param {number} now
+ */
+function checkNotExpired({ height, trust }, now) {
+  const end = trust ? trust.since + trust.periodMs : Infinity;
+  if (now >= end) {
+    const message =
+      `the trusted ${height === 0 ? 'genesis' : `checkpoint at block ${height}`} expired at ${instantText(end)}, ` +
+      'and its validators may have unbonded; take a recent checkpoint from your own node or a member that you trust';
+    throw new LedgerError('TRUST_EXPIRED', message);
+  }
+}
+
+/**
+ * The trusting period of the checkpoint that a proof reaches. It begins at the block's time, and never later than now.
+ * @param {Checkpoint} trusted
+ * @param {Header} attested
+ * @param {number} now
+ */
+function renewedTrust({ trust }, { height, timestamp }, now) {
+  checkProven(!trust || timestamp <= now + MAX_CLOCK_DRIFT_MS, `block ${height} is dated ahead of this clock`);
+  return trust && { since: Math.min(timestamp, Math.floor(now)), periodMs: trust.periodMs };
+}
+
+/**
  * @param {Checkpoint} trusted
  * @param {Uint8Array} file
+ * @param {number} now
  * @returns {Promise<Proof>}
  */
-async function checkProof(trusted, file) {
+async function checkProof(trusted, file, now) {
   const input = await openProof(file);
   const { epoch, recoveries } = await followEpochs(input, trusted);
   const { config } = epoch;
@@ -156,7 +186,8 @@ async function checkProof(trusted, file) {
   const claims = await checkClaims(input, subject);
   checkProven(input.isAtEnd, 'bytes are left after the proof');
 
-  const reached = { chainId: trusted.chainId, height: attested.height, block: attested.hash, config };
+  const trust = renewedTrust(trusted, attested, now);
+  const reached = { chainId: trusted.chainId, height: attested.height, block: attested.hash, config, trust };
   return {
     height: String(subject.height),
     hash: subject.hash,
@@ -179,7 +210,7 @@ async function checkProof(trusted, file) {
  */
 async function checkWithAnchor(trusted, file, witnesses) {
   const parts = splitAnchor(file);
-  const proof = await checkProof(trusted, parts.proof);
+  const proof = await checkProof(trusted, parts.proof, witnesses.now);
   if (parts.anchor === null) {
     return proof;
   }
@@ -193,16 +224,18 @@ async function checkWithAnchor(trusted, file, witnesses) {
  * @param {Uint8Array} file
  * @param {Trust} [trust]
  * @returns {Promise<Proof>}
- * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; UNSUPPORTED; MALFORMED `authorities`
+ * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; TRUST_EXPIRED; UNSUPPORTED; MALFORMED `trust`
  */
 export async function verifyProof(
   genesis,
   file,
-  { checkpoint, acceptRecoveries = [], authorities, now = Date.now } = {},
+  { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, renew, now = Date.now } = {},
 ) {
   check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
   const witnesses = { authorities: authorities ? readPem(authorities) : [], now: now() };
-  const proof = await checkWithAnchor(trustAnchor(genesis, checkpoint), file, witnesses).catch((cause) => {
+  const trusted = trustAnchor(genesis, checkpoint, trustingPeriodMs);
+  checkNotExpired(trusted, witnesses.now);
+  const proof = await checkWithAnchor(trusted, file, witnesses).catch((cause) => {
     throw new LedgerError('BAD_PROOF', cause.message, { cause });
   });
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
@@ -212,7 +245,24 @@ export async function verifyProof(
       'accept it only if the present governors confirm its id';
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
+  if (trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2) {
+    renew?.(proof.checkpoint); // no sooner, since it withdraws the epochs that attest older proof files
+  }
   return proof;
+}
+
+/**
+ * The trust of a client, which keeps the checkpoints that renew it.
+ * @param {Trust} options
+ * @returns {Trust}
+ */
+export function renewingTrust({ checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, now }) {
+  /** @type {Trust} */
+  const trust = { checkpoint, acceptRecoveries, authorities, trustingPeriodMs, now };
+  trust.renew = (next) => {
+    trust.checkpoint = next;
+  };
+  return trust;
 }
 
 /**

@@ -1,6 +1,6 @@
 // The health of the node and of its validators, as the overview and the screen of the nodes show it.
 import { badge, el, note } from './elements.js';
-import { blockLink, time } from './formats.js';
+import { LOCALE, blockLink, time } from './formats.js';
 import { findText, phrase, t } from './texts.js';
 
 /** @import { Status, ValidatorStatus } from './session.js' */
@@ -31,8 +31,28 @@ export function presenceBadge({ online }) {
   return online ? badge('good', t('health.online')) : badge('bad', t('health.offline'));
 }
 
+/** @param {ValidatorStatus[]} validators */
+export function hasPowers(validators) {
+  return validators.some(({ power }) => Number(power) > 1);
+}
+
+/**
+ * The part of the voting power that some of the validators hold, in percent, rounded down to a tenth; as text.
+ * @param {ValidatorStatus[]} some
+ * @param {ValidatorStatus[]} all
+ */
+export function powerPercent(some, all) {
+  const [part, total] = [some, all].map((validators) => validators.reduce((sum, { power }) => sum + BigInt(power), 0n));
+  return (Number((1_000n * part) / total) / 10).toLocaleString(LOCALE);
+}
+
 /** @param {Status} status */
 export function quorumSentence({ validators, quorum }) {
-  const online = validators.filter((validator) => validator.online).length;
+  const present = validators.filter((validator) => validator.online);
+  const online = present.length;
+  if (hasPowers(validators)) {
+    const share = powerPercent(present, validators);
+    return el('p.soft', phrase('health.power', { online, validators: validators.length, share }));
+  }
   return el('p.soft', phrase('health.quorum', { online, validators: validators.length, needed: quorum }));
 }

@@ -100,6 +100,9 @@ export const NL = {
   'health.Starting': 'De node start. Wacht even.',
   'health.CatchingUp': 'De node haalt gemiste blokken op. Wacht even.',
   'health.SnapshotSync': 'De node downloadt het grootboek. Dit kan even duren.',
+  'health.power':
+    'Validators online: {online} van {validators}, met {share} % van het stemgewicht. Nodig: meer dan twee derde.',
+  'nodes.power': 'Stemgewicht',
   'health.NoQuorum': 'Er zijn te weinig validators online. Start de validators die offline zijn.',
   'health.NoPeers': 'De node bereikt geen andere. Controleer het netwerk en de andere nodes.',
   'health.StorageUnavailable': 'De schijf is vol of kapot. Maak ruimte vrij.',
@@ -119,6 +122,8 @@ export const NL = {
   'problem.BAD_KEY': 'Dit bestand is geen sleutel die hier werkt.',
   'problem.BAD_PROOF': 'Het bewijs klopt niet. Vertrouw niet wat deze node toont.',
   'problem.BAD_CHECKPOINT': 'Dit bestand is niet het controlepunt dat u bedoelt. Er is niets gewijzigd.',
+  'problem.TRUST_EXPIRED':
+    'Wat deze browser vertrouwt, is te oud. Gebruik een recent controlepunt, onderaan deze pagina.',
   'problem.BAD_PROOF_FILE': 'Dit bestand bewijst niets over dit grootboek.',
   'problem.OTHER_ANCHOR': 'Dit grootboek heeft het anker van uw bestand niet. Bewaar het bestand.',
   'problem.BAD_AUTHORITY': 'Dit bestand bevat geen certificaat in het formaat PEM.',
@@ -476,6 +481,7 @@ export const NL = {
   'trust.genesisHint': 'Vertrokken validators hebben hun sleutels nog. Samen kunnen zij een bewijs vervalsen.',
   'trust.fromCheckpoint': 'Bewijzen gaan uit van een controlepunt',
   'trust.checkpointHint': 'Sleutels van eerdere tijdvakken tellen in deze browser niet meer.',
+  'trust.until': 'Vertrouwd tot',
   'trust.forgetCheckpoint': 'Vergeet het controlepunt',
   'trust.newCheckpoint': 'Gebruik een recent controlepunt',
   'trust.askCheckpoint':

@@ -5,7 +5,7 @@ import { t } from './texts.js';
 /** @import { Client, Key, Trust } from '../../tallystick.js' */
 /** @import { QueryParameters } from '../client/connection.js' */
 
-/** @typedef {{name: string, online: boolean, proposed: string, signed: string}} ValidatorStatus */
+/** @typedef {{name: string, online: boolean, proposed: string, signed: string, power: string}} ValidatorStatus */
 /** @typedef {{name?: string, node: string, address: string}} Peer */
 
 /**
@@ -240,6 +240,9 @@ export function storedTrust(chainId) {
     get checkpoint() {
       const stored = localStorage[checkpointKey(chainId)];
       return stored ? fromHex(stored) : undefined;
+    },
+    renew(checkpoint) {
+      localStorage[checkpointKey(chainId)] = toHex(checkpoint);
     },
     get acceptRecoveries() {
       return acceptedRecoveries();

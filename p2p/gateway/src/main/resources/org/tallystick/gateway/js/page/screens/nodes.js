@@ -2,7 +2,7 @@
 import { live } from '../actions.js';
 import { badge, card, el, facts, short, table } from '../elements.js';
 import { byteSize, number } from '../formats.js';
-import { healthNote, presenceBadge, quorumSentence } from '../health.js';
+import { hasPowers, healthNote, powerPercent, presenceBadge, quorumSentence } from '../health.js';
 import { session } from '../session.js';
 import { phrase, t } from '../texts.js';
 
@@ -19,10 +19,13 @@ const MIN_CHARGE_BYTES = 512;
 
 /** @param {Status} status */
 function validatorsCard(status) {
-  const headings = [t('common.name'), t('nodes.state'), t('nodes.proposed'), t('nodes.signed')];
+  const isWeighted = hasPowers(status.validators);
+  const powerHeading = isWeighted ? [t('nodes.power')] : [];
+  const headings = [t('common.name'), t('nodes.state'), ...powerHeading, t('nodes.proposed'), t('nodes.signed')];
   const rows = status.validators.map((validator) => [
     el('bdi', validator.name),
     presenceBadge(validator),
+    ...(isWeighted ? [`${powerPercent([validator], status.validators)} %`] : []),
     number(validator.proposed),
     number(validator.signed),
   ]);

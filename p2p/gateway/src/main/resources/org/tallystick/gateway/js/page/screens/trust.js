@@ -1,10 +1,12 @@
 // What this browser trusts when it checks proofs: the genesis or a checkpoint, recoveries, and time-stamping authorities.
 import { LedgerError, readCheckpoint } from '../../../tallystick.js';
 import { sha256 } from '../../client/bytes.js';
+import { trustAnchor } from '../../client/genesis.js';
+import { instantText } from '../../client/values.js';
 import { pemOf, readPem } from '../../client/x509.js';
 import { actionButton, idField, output, secondaryButton } from '../actions.js';
 import { card, el, facts, lines, quotedNames } from '../elements.js';
-import { number } from '../formats.js';
+import { number, time } from '../formats.js';
 import {
   acceptedRecoveries,
   forgetAuthorities,
@@ -17,7 +19,7 @@ import {
 } from '../session.js';
 import { t } from '../texts.js';
 
-/** @import { Config } from '../../../tallystick.js' */
+/** @import { Checkpoint } from '../../../tallystick.js' */
 /** @import { Screen } from '../router.js' */
 
 /**
@@ -42,9 +44,10 @@ function sortedNames(members) {
   return members.length > 0 ? quotedNames(members.map(({ name }) => name).sort()) : null;
 }
 
-/** @param {Config} config */
-function configFacts({ epoch, validators, governors }) {
+/** @param {Checkpoint} trusted */
+function anchorFacts({ config: { epoch, validators, governors }, trust }) {
   return [
+    [t('trust.until'), trust && time(instantText(trust.since + trust.periodMs))],
     [t('trust.epoch'), number(epoch)],
     [t('common.validators'), sortedNames(validators)],
     [t('common.governors'), sortedNames(governors)],
@@ -68,13 +71,14 @@ function forgetButton(text, forget) {
 async function basisCard() {
   const { genesis, trust } = session.client;
   if (!trust.checkpoint) {
-    return card(t('trust.fromGenesis'), el('p', t('trust.genesisHint')), facts(...configFacts(genesis.config)));
+    return card(t('trust.fromGenesis'), el('p', t('trust.genesisHint')), facts(...anchorFacts(trustAnchor(genesis))));
   }
-  const { id, height, config } = await readOwnCheckpoint(trust.checkpoint);
+  const checkpoint = await readOwnCheckpoint(trust.checkpoint);
+  const { id, height } = checkpoint;
   return card(
     t('trust.fromCheckpoint'),
     el('p', t('trust.checkpointHint')),
-    facts([t('common.id'), el('code', id)], [t('common.block'), number(height)], ...configFacts(config)),
+    facts([t('common.id'), el('code', id)], [t('common.block'), number(height)], ...anchorFacts(checkpoint)),
     forgetButton(t('trust.forgetCheckpoint'), forgetCheckpoint),
   );
 }

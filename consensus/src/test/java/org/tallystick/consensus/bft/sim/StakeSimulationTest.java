@@ -1,0 +1,48 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.tallystick.consensus.bft.BftSimEngine;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.SimNodes;
+import org.tallystick.testkit.sim.StakeRun;
+import org.tallystick.testkit.sim.StakeScenario;
+
+/** Uneven and changing stake. {@code bench.sh lab explore --stake} plays such runs by the thousand. */
+class StakeSimulationTest {
+    private static final SimEngine BFT = new BftSimEngine();
+
+    private final SimNodes nodes = SimRuns.nodes();
+
+    @Test
+    @LongRun
+    void belowAThirdOfTheStakeThereIsNoViolationAndNoStall() {
+        for (long seed = 1; seed <= RunLength.of(2, 300); seed++) {
+            StakeRun.Ending ending = StakeRun.play(StakeScenario.random(seed, BFT), nodes);
+            assertThat(ending.run().violations()).as("seed %s", seed).isEmpty();
+            assertThat(ending.epochs()).hasSizeGreaterThan(2);
+        }
+    }
+
+    @Test
+    @LongRun
+    void aboveAThirdForksOfEachKindConvictAThirdOfTheStakeAndNoHonestValidator() {
+        Set<String> wanted = new TreeSet<>(Set.of("two-finalize-votes", "finalize-and-nullify", "earlier epoch"));
+        for (long seed = 1; seed <= 100 && (!wanted.isEmpty() || RunLength.isFull()); seed++) {
+            StakeRun.Ending ending = StakeRun.fork(StakeScenario.forking(seed, BFT), nodes);
+            assertThat(ending.run().violations()).as("seed %s", seed).isEmpty();
+            ending.evidence().forEach(proof -> {
+                wanted.remove(proof.kind());
+                if (proof.epoch() < ending.epochs().size() - 1) {
+                    wanted.remove("earlier epoch");
+                }
+            });
+        }
+        assertThat(wanted).as("kinds of fork that no seed made").isEmpty();
+    }
+}

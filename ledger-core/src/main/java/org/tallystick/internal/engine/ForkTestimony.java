@@ -1,0 +1,55 @@
+package org.tallystick.internal.engine;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+
+/**
+ * The message of a {@link ForkInquiry}.
+ *
+ * @param replies how many more messages the exchange may have, from 0 to {@link #MAX_REPLIES}
+ * @param certificates in the engine's encoding, unverified
+ */
+record ForkTestimony(int replies, List<Bytes> certificates) {
+    /** Its first byte among the consensus messages; beyond those of {@link CompactSender.Kind}. */
+    static final int KIND = 16;
+
+    static final int MAX_REPLIES = 3;
+    static final int MAX_CERTIFICATES = 96;
+    static final int MAX_BYTES = 2 << 20;
+
+    /** With the first certificates, as far as the bounds allow. */
+    static ForkTestimony of(int replies, Collection<Bytes> wanted) {
+        List<Bytes> fitting = new ArrayList<>();
+        long size = 3; // kind, replies, count
+        for (Bytes certificate : wanted) {
+            size += Integer.BYTES + certificate.size();
+            if (size <= MAX_BYTES && fitting.size() < MAX_CERTIFICATES) {
+                fitting.add(certificate);
+            }
+        }
+        return new ForkTestimony(replies, fitting);
+    }
+
+    byte[] encode() {
+        CanonicalWriter out = new CanonicalWriter(1024).u8(KIND).u8(replies).u8(certificates.size());
+        certificates.forEach(out::bytes32);
+        return out.toArray();
+    }
+
+    static ForkTestimony decode(byte[] payload) throws MalformedException {
+        return CanonicalReader.whole(Bytes.wrap(payload), "testimony", in -> {
+            in.version("testimony", KIND);
+            int replies = in.u8("replies");
+            int count = in.u8("number of certificates");
+            if (replies > MAX_REPLIES || count > MAX_CERTIFICATES || payload.length > MAX_BYTES) {
+                throw new MalformedException("a testimony has at most 3 replies, 96 certificates and 2 MiB");
+            }
+            return new ForkTestimony(replies, in.list(count, reader -> reader.bytes32("certificate", MAX_BYTES)));
+        });
+    }
+}

@@ -1,0 +1,139 @@
+package org.tallystick.testkit.sim;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.contract.staking.StakingRecords;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.StakingTerms;
+import org.tallystick.model.Transaction;
+import org.tallystick.testkit.sim.StakeScenario.Move;
+
+/** The operators and the delegator of a {@link StakeScenario}. They send each move to one node after another until it is final. */
+final class SimStakers {
+    private static final int DELEGATOR = SimStaking.CLIENTS - 1;
+    private static final long BETWEEN_ATTEMPTS = 400_000_000;
+
+    /** Elections follow each other as fast as they may. No validator is suspended, as that could give the suspects a third. */
+    static final StakingTerms TERMS = new StakingTerms(
+            16,
+            Amount.of(StakeScenario.MIN_STAKE),
+            Duration.ofSeconds(StakingTerms.MAX_ERAS),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(1),
+            Integer.MAX_VALUE,
+            10);
+
+    private final SimCluster cluster;
+    private final List<Move> moves;
+    private final SplittableRandom chance;
+    private final Hash chainId;
+    private final Map<AccountId, Long> sequences = new HashMap<>(); // looked up, never iterated
+    private int done;
+    private SignedTransaction current;
+
+    SimStakers(SimCluster cluster, List<Move> moves, long seed) {
+        this.cluster = cluster;
+        this.moves = moves;
+        this.chance = new SplittableRandom(seed);
+        this.chainId = GenesisCodec.chainId(cluster.genesis());
+    }
+
+    private static Signer senderOf(Move move, SimCrypto crypto) {
+        return switch (move.kind()) {
+            case DELEGATE, UNDELEGATE -> crypto.account(DELEGATOR);
+            case JOIN, LEAVE -> SimStaking.operator(crypto, move.machine());
+        };
+    }
+
+    /** Whether all moves are final. */
+    boolean areDone() {
+        return done == moves.size();
+    }
+
+    /** Sends the next move if it is due, and goes on doing so. */
+    void begin() {
+        if (areDone()) {
+            return;
+        }
+        cluster.scheduler().after(BETWEEN_ATTEMPTS, this::begin);
+        List<SimMachine> running = cluster.running();
+        if (running.isEmpty()) {
+            return;
+        }
+        SimMachine machine = running.get(chance.nextInt(running.size()));
+        if (current == null && isDue(moves.get(done), machine)) {
+            current = sign(moves.get(done));
+        }
+        if (current != null) {
+            submit(machine, current);
+        }
+    }
+
+    /** No delegation is taken back before the first election, so that power goes up and down. */
+    private boolean isDue(Move move, SimMachine machine) {
+        return move.atHeight() <= cluster.checks().head()
+                && (move.kind() != StakeScenario.Kind.UNDELEGATE
+                        || machine.ledger().config().epoch() > 0);
+    }
+
+    private void submit(SimMachine machine, SignedTransaction transaction) {
+        SimRuntime life = machine.runtime();
+        life.enter(
+                SimTrace.Kind.SUBMIT,
+                done,
+                () -> machine.ledger().submit(transaction).thenAccept(result -> {
+                    if (life.isAlive() && transaction.equals(current) && isOver(machine, result)) {
+                        sequences.merge(transaction.body().sender(), 1L, Long::sum);
+                        current = null;
+                        done++;
+                    }
+                }));
+    }
+
+    /** A move may revert: its validator may have been convicted, or have left. */
+    private boolean isOver(SimMachine machine, SubmitResult result) {
+        if (result instanceof SubmitResult.Final ended) {
+            cluster.checks().acknowledged(machine.number(), ended.receipt());
+            return true;
+        }
+        return result instanceof SubmitResult.Rejected rejected
+                && rejected.rejection().reason() == Rejection.Reason.SEQUENCE_USED;
+    }
+
+    private SignedTransaction sign(Move move) {
+        Signer signer = senderOf(move, cluster.crypto());
+        AccountId sender = SimClient.accountId(signer);
+        Transaction.Builder body = Transaction.builder(chainId, sender)
+                .place(0, sequences.getOrDefault(sender, 0L))
+                .validUntil(Instant.ofEpochMilli(SimClock.EPOCH_MS)
+                        .plusNanos(cluster.scheduler().now())
+                        .plusMillis(cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
+                .call(StakingContract.ID, SimContracts.encode(callOf(move)).call())
+                .resourceLimit(SimClient.AMPLE);
+        return TransactionCodec.sign(SimFees.offering(cluster.genesis(), 0, body), List.of(signer));
+    }
+
+    private Call<?> callOf(Move move) {
+        AccountId operator = SimStaking.operatorId(cluster.crypto(), move.machine());
+        Amount amount = Amount.of(move.amount());
+        return switch (move.kind()) {
+            case DELEGATE -> new StakingRecords.Bond(operator, amount);
+            case UNDELEGATE, LEAVE -> new StakingRecords.Unbond(operator, amount);
+            case JOIN -> SimStaking.register(cluster, move.machine(), move.amount());
+        };
+    }
+}

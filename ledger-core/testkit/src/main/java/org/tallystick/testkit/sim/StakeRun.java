@@ -1,0 +1,290 @@
+package org.tallystick.testkit.sim;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.tallystick.api.Health;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Evidence;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.EngineEvent;
+
+/**
+ * Plays a {@link StakeScenario} with real nodes and the contract {@code staking}. It has the checks of a {@link SimRun}, except
+ * the one for silence: a ledger with stake has a heartbeat. Besides, the validators must follow the stake.
+ */
+public final class StakeRun {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long CLIENT_PAUSE = SECOND / 2;
+
+    /** For connections to come back, and for what is unfinished to be sent again. */
+    private static final long RECOVERY_SLACK = 5 * SECOND;
+
+    /** For connections to come back after a fork, and for several exchanges of certificates. */
+    private static final long INQUIRY = 15 * SECOND;
+
+    /** The nodes themselves must find the culprits here, so no investigator collects what they hear. */
+    private static final SimWitness NO_INVESTIGATOR = new SimWitness() {
+        @Override
+        public void heard(Bytes message) {}
+
+        @Override
+        public Set<Integer> culprits() {
+            return Set.of();
+        }
+    };
+
+    /**
+     * How a run ended.
+     *
+     * @param run its figures and violations
+     * @param epochs the validators of each epoch that began on an honest node, in order
+     * @param evidence after a fork: what one honest node that still runs holds; else none
+     */
+    public record Ending(SimRun.Result run, List<ValidatorSet> epochs, List<Evidence> evidence) {}
+
+    private final StakeScenario scenario;
+    private final SplittableRandom chance;
+    private final SimCluster cluster;
+    private final SimChecks checks;
+    private final SimWorkload workload;
+    private final SimStakers stakers;
+    private final SimFaults faults;
+    private final NavigableMap<Long, ValidatorSet> epochs = new TreeMap<>();
+    private long recovery = -1;
+
+    private StakeRun(StakeScenario scenario, SimNodes nodes, int clients) {
+        this.scenario = scenario;
+        chance = new SplittableRandom(scenario.seed());
+        cluster = SimStaking.cluster(
+                scenario.shape(), SimCrypto.MOCK, nodes, chance.nextLong(), SimStakers.TERMS, scenario.stakes());
+        checks = cluster.checks();
+        workload = new SimWorkload(cluster, clients, 1, CLIENT_PAUSE, chance.nextLong());
+        stakers = new SimStakers(cluster, scenario.moves(), chance.nextLong());
+        faults = new SimFaults(cluster, scenario.faults(), scenario.network(), chance.nextLong());
+        epochs.put(0L, cluster.genesis().validators());
+        cluster.setProbe(new SimProbe() {
+            @Override
+            public void event(int machine, long now, EngineEvent event) {
+                if (event instanceof EngineEvent.Finalized block && checks.isHonest(machine)) {
+                    ValidatorSet validators = block.epochInfo().config().validators();
+                    epochs.putIfAbsent(validators.epoch(), validators);
+                }
+            }
+        });
+    }
+
+    /** Plays a scenario of {@link StakeScenario#random}: there may be no violation and no stall. */
+    public static Ending play(StakeScenario scenario, SimNodes nodes) {
+        StakeRun run = new StakeRun(scenario, nodes, 1);
+        if (run.grow() && run.recover() && run.settle()) {
+            run.audit();
+        }
+        return run.ending(List.of());
+    }
+
+    /**
+     * Plays a scenario of {@link StakeScenario#forking}. The twins try to fork the ledger across a partition, and vanish. When the sides
+     * meet again, an honest node that still runs must hold evidence against more than a third of one epoch's power, and no node
+     * any against an honest validator.
+     */
+    public static Ending fork(StakeScenario scenario, SimNodes nodes) {
+        StakeRun run = new StakeRun(scenario, nodes, 3);
+        return run.ending(run.split() ? run.inquire() : List.of());
+    }
+
+    private Ending ending(List<Evidence> evidence) {
+        SimRun.Result result = new SimRun.Result(
+                scenario.seed(),
+                List.copyOf(checks.violations()),
+                checks.head(),
+                workload.settled(),
+                cluster.scheduler().now(),
+                cluster.scheduler().steps(),
+                cluster.trace().events(),
+                cluster.trace().hash(),
+                recovery);
+        return new Ending(result, List.copyOf(epochs.values()), evidence);
+    }
+
+    /** Of k validators with less than a third of the power, fewer than 5k lead in a row; and one timeout may be running. */
+    private long roundOfTimeouts() {
+        return (5L * scenario.suspects() + 1) * scenario.shape().parameters().maxViewTimeoutMs() * 1_000_000;
+    }
+
+    private boolean grow() {
+        faults.begin();
+        workload.begin();
+        stakers.begin();
+        long patience = 120 * SECOND + StakeScenario.HEIGHTS * roundOfTimeouts();
+        return cluster.runUntil(this::hasGrown, patience) || stall("the chain does not grow, or stake does not move");
+    }
+
+    private boolean hasGrown() {
+        faults.poll();
+        if (checks.head() < StakeScenario.HEIGHTS || !stakers.areDone()) {
+            return false;
+        }
+        workload.slowDown(4 * SECOND); // what remains is to see the faults through
+        return faults.areOver();
+    }
+
+    private boolean recover() {
+        faults.healAll();
+        long healed = cluster.scheduler().now();
+        long height = checks.head();
+        workload.hurry();
+        boolean grew = cluster.runUntil(() -> checks.head() > height, roundOfTimeouts() + RECOVERY_SLACK);
+        recovery = cluster.scheduler().now() - healed;
+        return grew || stall("no block since everything was healed");
+    }
+
+    private boolean settle() {
+        workload.stop();
+        long patience = 60 * SECOND + 8 * roundOfTimeouts();
+        return cluster.runUntil(() -> workload.isIdle() && followsStake() && isInStep(), patience)
+                || stall(followsStake() ? "the nodes do not come into step" : "no election follows the stake");
+    }
+
+    /** Whether two elections have taken effect, the last without a validator that has left. */
+    private boolean followsStake() {
+        ValidatorSet latest = epochs.lastEntry().getValue();
+        return latest.epoch() > 1
+                && scenario.moves().stream()
+                        .filter(move -> move.kind() == StakeScenario.Kind.LEAVE)
+                        .allMatch(move ->
+                                latest.indexOf(cluster.nodeOf(move.machine())).isEmpty());
+    }
+
+    private boolean isInStep() {
+        return checks.hasAllThatWasTold()
+                && cluster.machines().stream()
+                        .filter(machine -> checks.isHonest(machine.number()))
+                        .allMatch(machine ->
+                                machine.isUp() && machine.ledger().head().height() == checks.head());
+    }
+
+    private void audit() {
+        cluster.checkHealth();
+        for (ValidatorSet validators : epochs.values()) {
+            long suspect = validators.powerOf(i -> machineOf(validators, i) < scenario.suspects());
+            if (3 * suspect >= validators.totalPower()) {
+                checks.violation("the suspects hold a third of the power in " + validators);
+            }
+        }
+        new SimAudit(cluster, workload).run();
+    }
+
+    private int machineOf(ValidatorSet validators, int index) {
+        return IntStream.range(0, cluster.machines().size())
+                .filter(machine ->
+                        cluster.nodeOf(machine).equals(validators.get(index).node()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private boolean stall(String what) {
+        if (checks.violations().isEmpty()) {
+            StringBuilder text = new StringBuilder("LIVENESS: " + what + "; powers "
+                    + epochs.lastEntry().getValue().powers());
+            for (SimMachine machine : cluster.running()) {
+                text.append("; n%s at %s %s"
+                        .formatted(
+                                machine.number(),
+                                machine.ledger().head().height(),
+                                machine.ledger().health()));
+            }
+            checks.violation(text.toString());
+        }
+        return false;
+    }
+
+    /**
+     * Parts the ledger where an epoch begins, since a copy cannot join a later view without its original's votes. False unless
+     * both sides then get a block at one height.
+     */
+    private boolean split() {
+        checks.expectForks(NO_INVESTIGATOR);
+        int machines = cluster.machines().size();
+        int validators = scenario.shape().validators();
+        int twins = scenario.shape().twins();
+        connectAll();
+        IntStream.range(twins, machines)
+                .forEach(cluster::start); // the copies first: all others must confirm their journals
+        cluster.run(3 * SECOND);
+        IntStream.range(validators, machines).forEach(cluster::crash);
+        IntStream.range(0, twins).forEach(cluster::start);
+        stakers.begin();
+        boolean waitsForElection = chance.nextBoolean();
+        if (waitsForElection && !cluster.runUntil(() -> epochs.size() > 1 && isInStep(), 120 * SECOND)) {
+            return stall("the chain does not grow");
+        }
+        cluster.partition(
+                true,
+                IntStream.range(0, validators)
+                        .filter(i -> i < twins || i % 2 == 0)
+                        .toArray(),
+                IntStream.range(twins, machines)
+                        .filter(i -> i >= validators || i % 2 == 1)
+                        .toArray());
+        cluster.startAll(); // the copies, which catch up on their side
+        workload.begin();
+        return cluster.runUntil(checks::isForked, 20 * SECOND);
+    }
+
+    private void connectAll() {
+        cluster.healNetwork();
+        for (SimMachine from : cluster.machines()) {
+            for (SimMachine to : cluster.machines()) {
+                scenario.network()
+                        .apply(cluster.network().link(from.number(), to.number()), from.number(), to.number());
+            }
+        }
+    }
+
+    /** The twins may leave one side at once, and go on into the next epoch. Returns the best evidence of a survivor. */
+    private List<Evidence> inquire() {
+        int twins = scenario.shape().twins();
+        int[] firstOfSide = {0, scenario.shape().validators()};
+        if (chance.nextBoolean()) {
+            int abandoned = firstOfSide[chance.nextInt(2)];
+            IntStream.range(abandoned, abandoned + twins).forEach(cluster::crash);
+        }
+        if (chance.nextBoolean()) {
+            int known = epochs.size();
+            cluster.scheduler().runUntil(() -> epochs.size() > known, 20 * SECOND);
+            cluster.scheduler().run(chance.nextLong(2 * SECOND));
+        }
+        for (int first : firstOfSide) {
+            IntStream.range(first, first + twins).forEach(cluster::crash);
+        }
+        workload.stop();
+        connectAll();
+        cluster.scheduler().run(INQUIRY);
+        for (SimMachine machine : cluster.running()) {
+            List<Evidence> evidence = machine.ledger().governance().evidence();
+            if (!(machine.ledger().health() instanceof Health.Failed) && convictsAThird(evidence)) {
+                return evidence;
+            }
+        }
+        checks.violation("SAFETY: a fork, and no node that runs holds evidence against a third of the power");
+        return List.of();
+    }
+
+    private boolean convictsAThird(List<Evidence> evidence) {
+        for (ValidatorSet validators : epochs.values()) {
+            Set<Integer> guilty = new TreeSet<>();
+            evidence.stream()
+                    .filter(proof -> proof.epoch() == validators.epoch())
+                    .forEach(proof -> validators.indexOf(proof.validator()).ifPresent(guilty::add));
+            if (3 * validators.powerOf(guilty::contains) > validators.totalPower()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,203 @@
+package org.tallystick.testkit.sim;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.tallystick.model.Parameters;
+import org.tallystick.testkit.sim.fault.FaultCatalogue;
+import org.tallystick.testkit.sim.fault.FaultType;
+
+/**
+ * A run of a ledger whose validators are elected by stake, which follows from its seed. {@link StakeRun} plays it.
+ *
+ * <p>The first machines are <em>suspects</em>: those that are faulty on purpose, and sometimes one more, whose clock and disk
+ * may fail. They may be most of the validators. Unless a fork is wanted, their stake with all that is ever delegated to them is
+ * less than a third of it together with the stake that never leaves.
+ *
+ * @param seed what all else was drawn from
+ * @param shape the cluster; its observer, if any, becomes a candidate
+ * @param suspects how many of the first machines are suspects
+ * @param stakes the first stake of each validator
+ * @param moves the changes of stake, in order
+ * @param network between the machines
+ * @param faults in the order of their height
+ */
+public record StakeScenario(
+        long seed,
+        SimCluster.Shape shape,
+        int suspects,
+        List<Long> stakes,
+        List<Move> moves,
+        SimLatency network,
+        List<SimFault> faults) {
+    /** The height that the chain must reach before the faults end. */
+    static final int HEIGHTS = 30;
+
+    static final long MIN_STAKE = 1_000;
+
+    private static final int[] SIZES = {4, 4, 4, 5, 5, 7};
+    private static final int LONGEST_FAULT_MS = 15_000;
+
+    /** What a move does. */
+    public enum Kind {
+        /** A delegator bonds stake. */
+        DELEGATE,
+        /** It unbonds what it has delegated. */
+        UNDELEGATE,
+        /** An observer registers as a candidate. */
+        JOIN,
+        /** An operator unbonds all its stake. */
+        LEAVE
+    }
+
+    /**
+     * A change of stake. It is sent once the chain has a height, and the move before it is final.
+     *
+     * @param machine whose validator it is about
+     */
+    public record Move(long atHeight, Kind kind, int machine, long amount) {}
+
+    /** Copies the lists. */
+    public StakeScenario {
+        stakes = List.copyOf(stakes);
+        moves = List.copyOf(moves);
+        faults = List.copyOf(faults);
+    }
+
+    /** A scenario of 4, 5 or 7 validators with 2 to 5 moves and 2 to 5 faults, in which the suspects stay below a third. */
+    public static StakeScenario random(long seed, SimEngine engine) {
+        SplittableRandom chance = Scenario.chance(seed, 6);
+        int validators = SIZES[chance.nextInt(SIZES.length)];
+        int faulty = chance.nextInt(5) == 0 ? 0 : 1 + chance.nextInt(validators - 2);
+        int suspects = Math.min(validators - 2, faulty + chance.nextInt(2));
+        int twins = chance.nextInt(faulty + 1);
+        List<String> byzantine = new ArrayList<>();
+        while (twins + byzantine.size() < faulty) {
+            byzantine.add(engine.byzantine()
+                    .get(chance.nextInt(engine.byzantine().size()))
+                    .name());
+        }
+        SimCluster.Shape shape = new SimCluster.Shape(
+                validators, chance.nextInt(3) == 0 ? 1 : 0, twins, byzantine, parameters(chance), engine.name());
+
+        long unit = chance.nextBoolean() ? 100_000 : 1_000_000_000_000L; // the larger is beyond the most power
+        List<Long> honest = LongStream.range(suspects, validators)
+                .mapToObj(machine -> (long) (unit * Math.pow(20, chance.nextDouble())))
+                .toList();
+        boolean lastLeaves = honest.size() > 2 && chance.nextInt(3) == 0;
+        long lasting = honest.stream()
+                .limit(honest.size() - (lastLeaves ? 1L : 0L))
+                .mapToLong(stake -> stake)
+                .sum();
+        long allowed = lasting / 2 - lasting / 1_000; // the margin is for the rounding of stake to power
+        long bonded = chance.nextBoolean() ? allowed : allowed / 2;
+        List<Long> stakes = new ArrayList<>(split(bonded, suspects, chance));
+        stakes.addAll(honest);
+
+        List<Move> moves = moves(chance, shape, suspects, lasting, allowed - bonded);
+        if (lastLeaves) {
+            moves.add(new Move(height(chance), Kind.LEAVE, validators - 1, stakes.get(validators - 1)));
+        }
+        moves.sort(Comparator.comparingLong(Move::atHeight));
+        return new StakeScenario(
+                seed, shape, suspects, stakes, moves, latency(chance), faults(chance, shape, suspects));
+    }
+
+    /**
+     * A scenario without faults, in which twins hold 34 to 60 percent of the stake. The other validators are two sides of
+     * equal stake, the even machines and the odd ones; each side has a quorum with the twins.
+     */
+    public static StakeScenario forking(long seed, SimEngine engine) {
+        SplittableRandom chance = Scenario.chance(seed, 7);
+        int twins = 1 + chance.nextInt(3);
+        int eachSide = 1 + chance.nextInt(2);
+        long unit = 1_000_000;
+        long percent = 34L + chance.nextInt(27);
+        List<Long> stakes = new ArrayList<>(split(2 * percent * unit, twins, chance));
+        List<Long> oneSide = split((100 - percent) * unit, eachSide, chance);
+        List<Long> otherSide = split((100 - percent) * unit, eachSide, chance);
+        for (int i = 0; i < eachSide; i++) {
+            stakes.addAll(List.of(oneSide.get(i), otherSide.get(i)));
+        }
+        List<Move> moves = List.of( // too small to matter, but each begins an epoch
+                new Move(0, Kind.DELEGATE, 0, MIN_STAKE), new Move(0, Kind.UNDELEGATE, 0, MIN_STAKE));
+        SimCluster.Shape shape =
+                new SimCluster.Shape(stakes.size(), 0, twins, List.of(), parameters(chance), engine.name());
+        return new StakeScenario(seed, shape, twins, stakes, moves, latency(chance), List.of());
+    }
+
+    private static Parameters parameters(SplittableRandom chance) {
+        int timeout = chance.nextBoolean() ? 200 : 500;
+        int transactions = chance.nextInt(4) == 0 ? 2 : Parameters.DEFAULT.maxBlockTransactions();
+        return Scenario.parameters(timeout, timeout * (2 + chance.nextInt(5)), transactions).toBuilder()
+                .heartbeat(Duration.ofMinutes(1))
+                .build();
+    }
+
+    private static SimLatency latency(SplittableRandom chance) {
+        return chance.nextInt(5) == 0 ? SimLatency.WAN : SimLatency.LAN;
+    }
+
+    private static long height(SplittableRandom chance) {
+        return 1 + chance.nextLong(HEIGHTS - 5);
+    }
+
+    /** Uneven parts of a sum, none below a fifth of another; together they lack at most a unit each. */
+    private static List<Long> split(long sum, int parts, SplittableRandom chance) {
+        long[] weights =
+                LongStream.range(0, parts).map(part -> 20 + chance.nextInt(81)).toArray();
+        long total = LongStream.of(weights).sum();
+        return LongStream.of(weights).mapToObj(weight -> sum * weight / total).toList();
+    }
+
+    /** Delegations of up to four times the lasting stake, so that one validator often holds a quorum alone. */
+    private static List<Move> moves(
+            SplittableRandom chance, SimCluster.Shape shape, int suspects, long lasting, long roomOfSuspects) {
+        List<Move> moves = new ArrayList<>();
+        int honest = suspects + chance.nextInt(shape.validators() - suspects);
+        long amount = (long) (lasting / 10.0 * Math.pow(40, chance.nextDouble()));
+        long from = height(chance);
+        moves.add(new Move(from, Kind.DELEGATE, honest, amount));
+        moves.add(new Move(from + 5 + chance.nextInt(10), Kind.UNDELEGATE, honest, 1 + chance.nextLong(amount)));
+        if (suspects > 0 && roomOfSuspects > 0) {
+            moves.add(new Move(height(chance), Kind.DELEGATE, chance.nextInt(suspects), roomOfSuspects));
+        }
+        if (shape.observers() > 0) {
+            moves.add(new Move(height(chance), Kind.JOIN, shape.validators(), MIN_STAKE + chance.nextLong(lasting)));
+        }
+        return moves;
+    }
+
+    /** Faults of any machine; but wrong clocks and lost votes, of which a protocol bears few, only of a suspect. */
+    private static List<SimFault> faults(SplittableRandom chance, SimCluster.Shape shape, int suspects) {
+        boolean hasFragile = suspects > shape.faulty();
+        List<FaultType> types = FaultCatalogue.types().stream()
+                .filter(type -> !type.reach().isDecided() && (hasFragile || !isForSuspects(type)))
+                .toList();
+        List<SimFault> faults = new ArrayList<>();
+        for (int left = 2 + chance.nextInt(4); left > 0; left--) {
+            FaultType type = types.get(chance.nextInt(types.size()));
+            faults.add(new SimFault(
+                    type.draw(chance),
+                    1 + chance.nextLong(HEIGHTS - 1),
+                    chance.nextLong(30_000_000),
+                    (long) (1e6 * Math.pow(LONGEST_FAULT_MS, chance.nextDouble())),
+                    isForSuspects(type) ? suspects - 1 : chance.nextInt(shape.validators() + shape.observers()),
+                    chance.nextLong(Long.MAX_VALUE)));
+        }
+        faults.sort(Comparator.comparingLong(SimFault::atHeight));
+        return faults;
+    }
+
+    private static boolean isForSuspects(FaultType type) {
+        return type.costsVotes() || type.reach() == FaultType.Reach.CLOCK;
+    }
+
+    /** The cluster, the network and the faults, for reports. It cannot be played, as it lacks the stakes. */
+    public Scenario outline() {
+        return new Scenario(seed, shape, network, 1, 1, 0, false, HEIGHTS, 0, faults);
+    }
+}
