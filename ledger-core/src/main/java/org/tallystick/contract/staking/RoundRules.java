@@ -150,10 +150,7 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                         new Round(
                                 round.number(),
                                 round.epoch(),
-                                round.block(),
-                                List.of(),
-                                List.of(),
-                                round.closesAt(),
+                                round.block(), round.called(), List.of(), round.closesAt(),
                                 true));
         boolean wasUsed = hasNewFees(context, context.tokenBalance(FeesContract.ACCOUNT));
         shareFees(round, context);

@@ -142,7 +142,7 @@ public final class StakingContract extends StakingRecords {
         return rounds.attestation(state, inForce, key);
     }
 
-    /** Whether an account is that of the voting key of a candidate which the latest round has called, until it closes. */
+    /** Whether an account is that of the voting key of a candidate which the latest round has called. */
     public boolean isCalled(StateReader state, AccountId account) {
         return tables.round().get(state).map(Round::called).orElse(List.of()).stream()
                 .anyMatch(key -> AccountCodec.idOf(key).equals(account));

@@ -44,7 +44,7 @@ final class StakingDuties {
     private static final Logger LOG = LoggerFactory.getLogger(StakingDuties.class);
     private static final StakingContract STAKING = BuiltInContracts.STAKING;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration AFTER_FAILURES = Duration.ofSeconds(1);
 
     /** Evidence that convicts of nothing new is looked at again after this time, as a recovery may not be noted yet. */
     private static final long REVIEW_MS = 60_000;
@@ -57,6 +57,7 @@ final class StakingDuties {
     private final Turns<Call<Void>> turns = new Turns<>();
     private final Set<Evidence> settled = new HashSet<>();
     private long settledSince;
+    private boolean hasFailed;
 
     private StakingDuties(NodeParts node, Supplier<EngineStatus> engine) {
         this.node = node;
@@ -73,20 +74,20 @@ final class StakingDuties {
 
     private void lookAfter(Duration pause) {
         if (node.lifecycle().isAlive()) {
-            node.runtime()
-                    .scheduleRoutine(
-                            pause,
-                            () -> CompletableFuture.supplyAsync(this::nextCall, thread)
-                                    .thenCompose(this::send)
-                                    .whenComplete((result, fault) -> {
-                                        if (fault != null) { // mostly another validator was first
-                                            LOG.debug(
-                                                    "a call of staking did not succeed; it is made again if it stays due",
-                                                    fault);
-                                        }
-                                        lookAfter(fault == null ? BETWEEN_LOOKS : AFTER_FAILURE);
-                                    }));
+            node.runtime().scheduleRoutine(pause, this::look);
         }
+    }
+
+    /** A call mostly fails because it came late. Then the next one is due already, so only a second failure earns a pause. */
+    private void look() {
+        CompletableFuture.supplyAsync(this::nextCall, thread).thenCompose(this::send).whenComplete((result, fault) -> {
+            boolean failsAgain = hasFailed && fault != null;
+            hasFailed = fault != null;
+            if (hasFailed) {
+                LOG.debug("a call of staking did not succeed; it is made again if it stays due", fault);
+            }
+            lookAfter(failsAgain ? AFTER_FAILURES : BETWEEN_LOOKS);
+        });
     }
 
     private record Unsigned(Transaction body, Signer key) {}

@@ -14,7 +14,7 @@ class StakeCommandsIT extends Terminal {
                 "id",
                 "assen",
                 "found towns assen/card.json --token TALLY --stake 4000000000"
-                        + " --round 1s --election-interval 3s --unbonding 20m");
+                        + " --round 3s --election-interval 3s --unbonding 20m");
         ok("assen", "join genesis.json " + id);
         start("assen");
 
