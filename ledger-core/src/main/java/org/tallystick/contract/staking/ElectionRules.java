@@ -91,8 +91,9 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
         boolean isWanted = !seats.isEmpty()
                 && (!seats.equals(era.seats())
                         || tables.stakeLeft().get(context).orElse(false));
-        boolean isScheduled = isWanted && schedule(seats, round, context);
-        tables.electionWanted().set(context, isWanted && !isScheduled);
+        if (isWanted && !schedule(seats, round, context)) {
+            tables.electionWanted().set(context, true);
+        }
     }
 
     private boolean schedule(List<Seat> seats, Round round, SystemContext context) {

@@ -96,6 +96,7 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
     void open(OpenRound call, SystemContext context) throws ContractRevert {
         requireStep(call, call.round(), context);
         eras.settle(context);
+        tables.electionWanted().set(context, false); // what changes from now on needs a further round
         ValidatorSet inForce = context.config().validators();
         int seats = tables.terms(context).maxValidators();
         List<PublicKey> called = roll.largest(context, seats + inForce.size()).stream()
@@ -150,7 +151,10 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                         new Round(
                                 round.number(),
                                 round.epoch(),
-                                round.block(), round.called(), List.of(), round.closesAt(),
+                                round.block(),
+                                round.called(),
+                                List.of(),
+                                round.closesAt(),
                                 true));
         boolean wasUsed = hasNewFees(context, context.tokenBalance(FeesContract.ACCOUNT));
         shareFees(round, context);

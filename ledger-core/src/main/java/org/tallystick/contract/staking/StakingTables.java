@@ -30,7 +30,7 @@ import org.tallystick.model.StakingTerms;
  * @param offences what each has burned
  * @param leftOver the fees that the last round could not divide
  * @param roundsToFollow how many rounds are still held without fees, to see whether absent candidates return
- * @param electionWanted whether an election may give other validators or powers
+ * @param electionWanted whether stake has changed since the latest round opened, or its election was put off
  * @param stakeLeft whether unbonding stake waits for the end of the latest era
  */
 record StakingTables(

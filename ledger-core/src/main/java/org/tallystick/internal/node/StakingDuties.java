@@ -80,14 +80,16 @@ final class StakingDuties {
 
     /** A call mostly fails because it came late. Then the next one is due already, so only a second failure earns a pause. */
     private void look() {
-        CompletableFuture.supplyAsync(this::nextCall, thread).thenCompose(this::send).whenComplete((result, fault) -> {
-            boolean failsAgain = hasFailed && fault != null;
-            hasFailed = fault != null;
-            if (hasFailed) {
-                LOG.debug("a call of staking did not succeed; it is made again if it stays due", fault);
-            }
-            lookAfter(failsAgain ? AFTER_FAILURES : BETWEEN_LOOKS);
-        });
+        CompletableFuture.supplyAsync(this::nextCall, thread)
+                .thenCompose(this::send)
+                .whenComplete((result, fault) -> {
+                    boolean failsAgain = hasFailed && fault != null;
+                    hasFailed = fault != null;
+                    if (hasFailed) {
+                        LOG.debug("a call of staking did not succeed; it is made again if it stays due", fault);
+                    }
+                    lookAfter(failsAgain ? AFTER_FAILURES : BETWEEN_LOOKS);
+                });
     }
 
     private record Unsigned(Transaction body, Signer key) {}

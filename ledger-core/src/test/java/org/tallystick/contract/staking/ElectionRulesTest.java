@@ -47,6 +47,20 @@ class ElectionRulesTest {
     }
 
     @Test
+    void aCandidateThatRegistersDuringARoundIsCalledInTheNext() {
+        chain.collect(STAKE);
+        chain.takeStep();
+        chain.register(4, STAKE);
+        IntStream.range(0, 4).forEach(chain::sign);
+        chain.advance(TERMS.round());
+        chain.takeStep();
+
+        chain.settle();
+
+        assertThat(chain.powers()).containsKey(4);
+    }
+
+    @Test
     void epochsAreAnIntervalApartAndNoRoundsAreHeldWhileWaiting() {
         chain.bond(7, 0, STAKE);
         chain.takeStep();
