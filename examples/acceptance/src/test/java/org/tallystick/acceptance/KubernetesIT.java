@@ -240,10 +240,10 @@ class KubernetesIT {
             for (String tenant : TENANTS.subList(1, TENANTS.size())) {
                 String id = lastStatus.get(tenant).get("id").asText();
                 patiently()
-                        .untilAsserted(() -> assertThat(fetch(pod, SITE, "/ledgers/" + tenant + "/health"))
+                        .untilAsserted(() -> assertThat(fetch(pod, SITE, "/ledgers/" + tenant + "/health/ready"))
                                 .contains(id));
                 patiently()
-                        .untilAsserted(() -> assertThat(fetch(pod, tenant + "." + SITE, "/health"))
+                        .untilAsserted(() -> assertThat(fetch(pod, tenant + "." + SITE, "/health/ready"))
                                 .contains(id));
             }
         }
