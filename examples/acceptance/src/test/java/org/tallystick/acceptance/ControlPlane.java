@@ -67,7 +67,7 @@ final class ControlPlane implements AutoCloseable {
                 + " --service-account-issuer=https://kubernetes.example --service-account-key-file=accounts.key"
                 + " --service-account-signing-key-file=accounts.key --disable-admission-plugins=ServiceAccount");
         await().atMost(Duration.ofMinutes(4))
-                .pollInterval(Duration.ofSeconds(1))
+                .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> shell(directory, "kubectl get --raw /readyz"));
         launch(
                 "kube-controller-manager --kubeconfig=config --controllers=statefulset --leader-elect=false --secure-port=0");

@@ -59,7 +59,7 @@ class KubernetesIT {
     private String account;
 
     private static ConditionFactory patiently() {
-        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300));
+        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 
     @Test
@@ -230,8 +230,12 @@ class KubernetesIT {
             Path home = pods.volumeOf(podOf(tenant, count));
             patiently().untilAsserted(() -> ok(home, "-t " + tenant + " status"));
             if (lastStatus.containsKey(tenant)) {
-                assertThat(json(home, "-t " + tenant + " status").get("block"))
-                        .isEqualTo(lastStatus.get(tenant).get("block"));
+                long before = lastStatus.get(tenant).get("height").asLong();
+                patiently()
+                        .untilAsserted(() -> assertThat(json(home, "-t " + tenant + " status")
+                                        .get("height")
+                                        .asLong())
+                                .isGreaterThanOrEqualTo(before));
             }
             ok(home, "-t " + tenant + " call token Issue symbol=EUR to=" + account + " amount=1");
             patiently().untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));

@@ -52,7 +52,7 @@ final class PlayedPods implements AutoCloseable {
     /** Waits until the controller has made some pods, then makes processes, names and volumes follow the API server. */
     void follow(int count) throws Exception {
         await().atMost(KubernetesIT.PATIENCE)
-                .pollInterval(Duration.ofMillis(500))
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() -> read() == count);
         StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
         for (String pod : names()) {
@@ -216,7 +216,7 @@ final class PlayedPods implements AutoCloseable {
                         + get.get("path").asText();
                 await().atMost(KubernetesIT.PATIENCE)
                         .pollDelay(Duration.ZERO)
-                        .pollInterval(Duration.ofMillis(500))
+                        .pollInterval(Duration.ofSeconds(1))
                         .untilAsserted(() -> Programs.run(new ProcessBuilder("curl", "-fsSk", "--noproxy", "*", url)));
             }
         }

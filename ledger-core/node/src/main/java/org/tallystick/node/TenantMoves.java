@@ -2,6 +2,7 @@ package org.tallystick.node;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -104,7 +105,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
             answer = send(leaving);
         } catch (IOException e) {
             throw new IOException(
-                    e.getMessage() + "; it stays closed until " + leaving.holder() + " answers. Only if that is gone"
+                    reasonOf(e) + "; it stays closed until " + leaving.holder() + " answers. Only if that is gone"
                             + " for good, add the tenant's setting declare-loss=" + lossCode,
                     e);
         }
@@ -115,6 +116,10 @@ record TenantMoves(Tenants tenants, HostLink link) {
         register().put(leaving.in(Stage.MOVED));
         LOG.info("The tenant {} has moved to {}.", slot.name, leaving.holder());
         tenants.settle(slot);
+    }
+
+    private static String reasonOf(IOException fault) {
+        return Objects.requireNonNullElse(fault.getMessage(), "the connection has ended");
     }
 
     private Set<String> declaredLosses(String name) {

@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.node.LedgerTemplate;
@@ -127,8 +130,15 @@ final class TenantCommands {
             Tenant tenant = running.tenant(name);
             try (NodeSettings settings = running.settings().ofTenant(name)) {
                 Reply parts = GenesisParts.reply(settings.genesis());
-                return new Reply(Exit.OK, tenant.describe() + "\n" + parts.text(), parts.json())
-                        .with("tenant", RunningHost.json(tenant));
+                Optional<URI> page = running.host()
+                        .ledger(name)
+                        .flatMap(ledger -> ledger.service(HttpGateway.class))
+                        .map(HttpGateway::link);
+                String heading = tenant.describe()
+                        + page.map(link -> "\nIts page: " + link).orElse("");
+                return new Reply(Exit.OK, heading + "\n" + parts.text(), parts.json())
+                        .with("tenant", RunningHost.json(tenant))
+                        .with("page", page.orElse(null));
             }
         }
     }

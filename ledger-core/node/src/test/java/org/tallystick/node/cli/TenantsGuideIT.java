@@ -66,6 +66,7 @@ class TenantsGuideIT extends Terminal {
                 environment.put("TALLYSTICK_LISTEN", placeholders.get("spare.example:30303"));
                 environment.put("TALLYSTICK_HOST_LISTEN", placeholders.get("spare.example:30304"));
             }
+            environment.put("TALLYSTICK_GATEWAY_LISTEN", "127.0.0.1:0");
             start(host);
             until(host, "status", "Tenants: 0");
         } else if (words.contains("status --wait")) { // a warning may outlast its wait on a busy machine
@@ -91,6 +92,7 @@ class TenantsGuideIT extends Terminal {
         assertThat(type("assen", "tenant found pair towns.json assen breda").err())
                 .contains("has moved to");
         assertThat(type("assen", "tenant found solo towns.json breda").err()).contains("name your own organisation");
+        assertThat(ok("breda", "tenant show pair")).containsPattern("/ledgers/pair/#.*" + placeholders.get("ID"));
         assertThat(type("breda", "vote").err()).contains("name a tenant with --tenant");
         assertThat(type("breda", "-t Pair vote").exit()).isEqualTo(Exit.USAGE);
         assertThat(type("breda", "tenant destroy pair " + "0".repeat(64)).exit())
