@@ -78,8 +78,8 @@ final class FeeScreen {
     }
 
     /** Whether to read a peer's next transaction. Reports a peer that keeps sending while it is muted. Never blocks. */
-    boolean listensTo(NodeId peer) {
-        Treatment treatment = conduct.treat(peer, clock.steady());
+    boolean listensTo(NodeId peer, int size) {
+        Treatment treatment = conduct.treat(peer, size, clock.steady());
         if (treatment == Treatment.REPORT
                 && !isValidator(peer)
                 && clock.now() - chain.head().header().timestamp() < CURRENT_MS) {

@@ -23,7 +23,11 @@ final class PeerConduct {
     /** The unpaid transactions of a burst: more than a node holds of one payer. */
     static final int BURST = 2_048;
 
-    static final int IGNORED_PER_REPORT = 128;
+    /**
+     * Ten reports lead to a ban, and a ban to handshakes under a new key. Ignoring is cheaper than those until a peer has sent
+     * some twenty thousand.
+     */
+    static final int IGNORED_PER_REPORT = 2_048;
 
     private static final long MS_PER_UNPAID = 20;
     private static final int BYTES_PER_UNPAID = 2_048;
@@ -34,16 +38,14 @@ final class PeerConduct {
     private static final class Conduct {
         long spentUntil = Long.MIN_VALUE; // when the budget is whole again
         long mutedUntil = Long.MIN_VALUE;
-        boolean hasForged;
         int ignored;
     }
 
     private final Map<NodeId, Conduct> byPeer = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
-    /** A large transaction counts as several, since reading it costs as much. */
     synchronized void sentUnpaid(NodeId peer, int size, long now) {
         Conduct conduct = conductOf(peer);
-        conduct.spentUntil = Math.max(now, conduct.spentUntil) + MS_PER_UNPAID * (1 + size / BYTES_PER_UNPAID);
+        conduct.spentUntil = Math.max(now, conduct.spentUntil) + MS_PER_UNPAID * weightOf(size);
         if (conduct.spentUntil - now > BURST * MS_PER_UNPAID) {
             conduct.mutedUntil = Math.max(conduct.mutedUntil, now + MUTED_MS);
         }
@@ -51,19 +53,25 @@ final class PeerConduct {
 
     synchronized void sentForged(NodeId peer, long now) {
         Conduct conduct = conductOf(peer);
-        conduct.hasForged = true;
         conduct.mutedUntil = now + FORGER_MUTED_MS;
     }
 
-    synchronized Treatment treat(NodeId peer, long now) {
+    synchronized Treatment treat(NodeId peer, int size, long now) {
         Conduct conduct = byPeer.get(peer);
         if (conduct == null || now >= conduct.mutedUntil) {
             return Treatment.READ;
         }
-        conduct.ignored++;
-        return conduct.ignored % (conduct.hasForged ? 1 : IGNORED_PER_REPORT) == 0
-                ? Treatment.REPORT
-                : Treatment.IGNORE;
+        conduct.ignored += weightOf(size);
+        if (conduct.ignored < IGNORED_PER_REPORT) {
+            return Treatment.IGNORE;
+        }
+        conduct.ignored = 0;
+        return Treatment.REPORT;
+    }
+
+    /** A large transaction counts as several, since it costs as much. */
+    private static int weightOf(int size) {
+        return 1 + size / BYTES_PER_UNPAID;
     }
 
     private Conduct conductOf(NodeId peer) {

@@ -263,14 +263,14 @@ public final class TransactionAdmission {
     /** A transaction came from a peer. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
         Object source = sourceOf(from);
-        if (lifecycle.isAlive() && listensTo(from) && ofPeers.reserve(source, payload.length)) {
+        if (lifecycle.isAlive() && listensTo(from, payload) && ofPeers.reserve(source, payload.length)) {
             queue.addForeign(
                     source, foreign(from, source, claimedId, payload)); // else the sender repeats it if necessary
         }
     }
 
-    private boolean listensTo(NodeId peer) {
-        return screen == null || screen.listensTo(peer);
+    private boolean listensTo(NodeId peer, byte[] payload) {
+        return screen == null || screen.listensTo(peer, payload.length);
     }
 
     /** The nodes of an organisation are one source, so that it gains nothing by running many. */
@@ -354,7 +354,7 @@ public final class TransactionAdmission {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
                 Optional<EncodedTransaction> transaction =
-                        listensTo(from) ? read(decoder, from, claimedId, payload) : Optional.empty();
+                        listensTo(from, payload) ? read(decoder, from, claimedId, payload) : Optional.empty();
                 if (transaction.isEmpty()
                         || underWay.putIfAbsent(transaction.get().leaf(), new CompletableFuture<>()) != null) {
                     return Optional.empty(); // of the same bytes the same will be found

@@ -19,32 +19,32 @@ class PeerConductTest {
     void anHonestRaceCostsAPeerNothing() {
         IntStream.range(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 300, 0));
 
-        assertThat(conduct.treat(PEER, 0)).isEqualTo(Treatment.READ);
+        assertThat(conduct.treat(PEER, 300, 0)).isEqualTo(Treatment.READ);
     }
 
     @Test
     void aFloodIsMutedForASecondAndReportedIfItGoesOn() {
         IntStream.rangeClosed(0, PeerConduct.BURST).forEach(unpaid -> conduct.sentUnpaid(PEER, 300, 0));
 
-        assertThat(Stream.generate(() -> conduct.treat(PEER, 999)).limit(PeerConduct.IGNORED_PER_REPORT))
+        assertThat(Stream.generate(() -> conduct.treat(PEER, 300, 999)).limit(PeerConduct.IGNORED_PER_REPORT))
                 .doesNotContain(Treatment.READ)
                 .containsOnlyOnce(Treatment.REPORT);
-        assertThat(conduct.treat(OTHER, 999)).isEqualTo(Treatment.READ);
-        assertThat(conduct.treat(PEER, 1_000)).isEqualTo(Treatment.READ);
+        assertThat(conduct.treat(OTHER, 300, 999)).isEqualTo(Treatment.READ);
+        assertThat(conduct.treat(PEER, 300, 1_000)).isEqualTo(Treatment.READ);
     }
 
     @Test
     void oneFalseSignatureMutesAPeerForAMinute() {
         conduct.sentForged(PEER, 0);
 
-        assertThat(conduct.treat(PEER, 59_999)).isEqualTo(Treatment.REPORT);
-        assertThat(conduct.treat(PEER, 60_000)).isEqualTo(Treatment.READ);
+        assertThat(conduct.treat(PEER, 300, 59_999)).isEqualTo(Treatment.IGNORE);
+        assertThat(conduct.treat(PEER, 300, 60_000)).isEqualTo(Treatment.READ);
     }
 
     @Test
     void aFewLargeTransactionsUseUpTheBudget() {
         IntStream.range(0, 4).forEach(unpaid -> conduct.sentUnpaid(PEER, 1 << 20, 0));
 
-        assertThat(conduct.treat(PEER, 0)).isEqualTo(Treatment.IGNORE);
+        assertThat(conduct.treat(PEER, 300, 0)).isEqualTo(Treatment.IGNORE);
     }
 }

@@ -114,7 +114,7 @@ class UnpaidFloodTest {
 
         SimFlood clients = new SimFlood(cluster, UNFUNDED, 4);
         clients.begin(2_000, SECOND);
-        floodFromPeer(UNFUNDED, 4_000, UnaryOperator.identity());
+        floodFromPeer(UNFUNDED, 4_500, UnaryOperator.identity());
         paying.begin(100, SECOND);
         cluster.run(2 * SECOND);
 
