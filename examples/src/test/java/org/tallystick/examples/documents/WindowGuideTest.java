@@ -55,6 +55,12 @@ class WindowGuideTest {
         return Ledger.builder().service(SqlProjection.into(dataSource).erasing("letters", "bill"));
     }
 
+    static LedgerBuilder asTenant(DataSource database) {
+        SqlProjection all = SqlProjection.into(database);
+        SqlProjection ofDenHaag = all.tenant("den-haag");
+        return Ledger.builder().service(ofDenHaag);
+    }
+
     static LedgerBuilder inEarnest(DataSource dataSource, char[] password) {
         return Ledger.builder()
                 .service(SqlProjection.into(dataSource))
