@@ -65,7 +65,7 @@ class StakePageIT extends InBrowser {
                 "[type=file]",
                 Files.writeString(directory.resolve("key.pem"), Town.FAMILY.toPem(SecretAccess.granted())));
         page.click("main form button");
-        page.waitForSelector("main .note h2");
+        page.waitForSelector("main dl");
         go(page, "stake");
         return page;
     }

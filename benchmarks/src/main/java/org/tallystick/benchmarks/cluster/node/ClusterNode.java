@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
@@ -26,6 +27,9 @@ public final class ClusterNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
     private static final int INPUT_BUFFER_BYTES = 64 << 10;
+
+    /** All validators are the cluster's own, so it may be resumed long after its unbonding delay. */
+    private static final Duration TRUSTED_FOR = Duration.ofDays(3_650);
 
     private ClusterNode() {}
 
@@ -58,6 +62,9 @@ public final class ClusterNode {
         Identity identity =
                 Identity.openOrCreate(ClusterSetup.keyFile(cluster, index), ClusterSetup.passphrase(cluster));
         LedgerBuilder builder = cluster.builder(index).identity(identity).signatures(crypto);
+        if (cluster.genesis().staking().isPresent()) {
+            builder.trustingPeriod(TRUSTED_FOR);
+        }
         if (pagePort != NO_PAGE) {
             builder.service(SqlProjection.embedded(cluster.directory(index)))
                     .service(HttpGateway.listen("127.0.0.1", pagePort).publicScope(""));
