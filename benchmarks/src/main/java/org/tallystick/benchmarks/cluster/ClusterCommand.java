@@ -64,8 +64,9 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--network",
             paramLabel = "KIND",
-            description = "closed, or open: transfers pay fees, and stake elects the validators; the last node joins"
-                    + " as a newcomer. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Either closed or open. On an open one transfers pay fees, stake elects the validators, and the last node joins"
+                            + " as a newcomer. Default: ${DEFAULT-VALUE}.")
     private String network = "closed";
 
     @Option(

@@ -10,6 +10,7 @@ const SCHEMA_HASHES = new Map([
   ['approvals', '2e50d02531cd56af70ec8fce9efee2d9305876619bd11a49e54201716a7425be'],
   ['attachments', 'a24712488ecdbc235578165feb26ee8f3dee43aac8c580ac9b8307cea7c5d2c7'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
+  ['bridge', '8353dbf336d2a2da2eacb623ec155548da8af217ad2916495bc8ddd732863262'],
   ['fees', 'd1fab1d06de88fc3d2e7516753050e9f9c6fc5dddf462425acc420d0a1154fb4'],
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
   ['members', 'f8782761b41b4ca330004372f6e3ac8f8a2440fe093f1bf0d786e6d2d246548f'],
