@@ -1,5 +1,6 @@
 package org.tallystick.internal.engine;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,10 +13,13 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.sync.PeerTaskQueue;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
@@ -39,6 +43,9 @@ import org.tallystick.spi.transport.Topic;
  * bounded number. When there is no more room, the first proof against a validator replaces the oldest one of a validator
  * with several; so no validator can hide behind many proofs against others. If there is none, it replaces a proof
  * of the earliest epoch, if that is before its own; so the signers of a fork always fit. What comes beyond is dropped.
+ *
+ * <p>With stake, a small validator can make proofs against itself in every epoch. So there a proof that would burn stake
+ * replaces one that would not, whatever their epochs, and never the reverse.
  */
 public final class EvidencePool {
     /** Proofs kept against one validator in one epoch. */
@@ -212,27 +219,54 @@ public final class EvidencePool {
     }
 
     private boolean hasRoom(Evidence evidence) {
+        int proofs = proofsLike(evidence);
+        return isFull() ? proofs == 0 && superfluous(evidence).isPresent() : proofs < MAX_OF_ONE;
+    }
+
+    private boolean isFull() {
         synchronized (kept) {
-            int proofs = guilt.getOrDefault(guiltOf(evidence), 0);
-            return kept.size() < MAX
-                    ? proofs < MAX_OF_ONE
-                    : proofs == 0 && superfluous(evidence).isPresent();
+            return kept.size() >= MAX;
+        }
+    }
+
+    private int proofsLike(Evidence evidence) {
+        synchronized (kept) {
+            return guilt.getOrDefault(guiltOf(evidence), 0);
         }
     }
 
     /** The proof to be replaced by a new one; empty when there is room, or each is worth as much. On the thread. */
     private Optional<Hash> superfluous(Evidence newer) {
-        synchronized (kept) {
-            return kept.size() < MAX
-                    ? Optional.empty()
-                    : kept.entrySet().stream()
-                            .filter(each -> guilt.get(guiltOf(each.getValue())) > 1)
-                            .findFirst()
-                            .or(() -> kept.entrySet().stream()
-                                    .filter(each -> each.getValue().epoch() < newer.epoch())
-                                    .min(Comparator.comparingLong(
-                                            each -> each.getValue().epoch())))
-                            .map(Map.Entry::getKey);
+        if (!isFull()) {
+            return Optional.empty();
+        }
+        List<Evidence> all = all();
+        Optional<Evidence> repeated =
+                all.stream().filter(proof -> proofsLike(proof) > 1).findFirst();
+        if (repeated.isPresent() || isSpent(newer)) {
+            return repeated.map(EvidenceCodec::id);
+        }
+        return all.stream()
+                .filter(this::isSpent)
+                .findFirst()
+                .or(() -> all.stream()
+                        .filter(proof -> proof.epoch() < newer.epoch())
+                        .min(Comparator.comparingLong(Evidence::epoch)))
+                .map(EvidenceCodec::id);
+    }
+
+    /** Whether the ledger has stake, and evidence would burn none: it has done so, has expired, or is against no candidate. */
+    private boolean isSpent(Evidence evidence) {
+        if (genesis.staking().isEmpty()) {
+            return false;
+        }
+        try (ChainView view = chain.view()) {
+            StateReads state = view::state;
+            Instant time = Instant.ofEpochMilli(view.head().header().timestamp());
+            return config(evidence.epoch())
+                    .filter(config -> BuiltInContracts.STAKING.wouldConvict(
+                            state.of(Genesis.STAKING_CONTRACT), evidence, config.validators(), time))
+                    .isEmpty();
         }
     }
 

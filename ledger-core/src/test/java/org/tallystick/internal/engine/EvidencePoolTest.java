@@ -2,10 +2,13 @@ package org.tallystick.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
@@ -13,13 +16,20 @@ import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EvidenceCodec;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.StakingTerms;
+import org.tallystick.model.Validator;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -42,11 +52,11 @@ class EvidencePoolTest {
     private static final EvidenceVerifier BELIEVES_WHAT_SAYS_SO =
             (evidence, validators, signatures) -> evidence.kind().equals("proven");
 
-    private final Genesis genesis = new SoloLedger().genesis();
-    private final InMemoryStorage storage = new InMemoryStorage();
     private final SimScheduler scheduler = new SimScheduler();
     private final Recorder network = new Recorder();
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
+    private Genesis genesis = new SoloLedger().genesis();
+    private InMemoryStorage storage = new InMemoryStorage();
     private LedgerStore store;
     private EvidencePool keeper;
 
@@ -201,6 +211,37 @@ class EvidencePoolTest {
         store.close();
         open();
         assertThat(keeper.all()).hasSize(EvidencePool.MAX);
+    }
+
+    /** Continues on a ledger whose only validator has stake. */
+    private void openWithStake() {
+        AccountId owner = AccountCodec.idOf(GUILTY);
+        Economy.Founder founder = new Economy.Founder(owner, StakingTerms.DEFAULT.minStake(), 0);
+        genesis = Genesis.builder("staked", "bft", Instant.EPOCH)
+                .validator(new Validator("guilty", GUILTY, PEER))
+                .governance(new Governance(List.of(new Governor("owner", owner, GUILTY)), 1, 1, 0))
+                .economy(Economy.of("STAKE", Map.of(owner, Amount.of(1)))
+                        .withStaking(StakingTerms.DEFAULT, List.of(founder)))
+                .build();
+        store.close();
+        storage = new InMemoryStorage();
+        open();
+    }
+
+    @Test
+    void proofsThatBurnNoStakeGiveWayToOneThatDoes() {
+        openWithStake();
+        for (int i = 0; i < EvidencePool.MAX; i++) {
+            offer(evidence(MockSigner.numbered(100 + i).publicKey(), "proven", 0));
+        }
+        Evidence convicting = evidence(GUILTY, "proven", 0);
+        Evidence spent = keeper.all().get(0);
+
+        offer(convicting);
+        offer(spent);
+
+        assertThat(keeper.all().contains(convicting)).as("kept").isTrue();
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX).doesNotContain(spent);
     }
 
     @Test
