@@ -185,17 +185,17 @@ public record BlockBuilder(
         return picked;
     }
 
-    /** Executes a transaction, with low limits if the brake has stopped a call of its sender lately. */
+    /** Executes a transaction, with low limits if the brake has stopped a call of its sender lately, or of its sponsor's. */
     private Optional<Violation> add(Execution execution, EncodedTransaction transaction, long now) {
-        AccountId sender = transaction.transaction().body().sender();
-        boolean isOnProbation = probation.holds(sender, now);
+        AccountId payer = transaction.transaction().body().feePayer(); // sponsored senders cost nothing to make
+        boolean isOnProbation = probation.holds(payer, now);
         Optional<Violation> violation =
                 execution.add(transaction, isOnProbation ? BrakeLimits.PROBATION : BrakeLimits.LEADER);
         if (!(violation.orElse(null) instanceof Violation.ContractError error) || !error.isStop()) {
             return violation;
         }
-        probation.begin(sender, now);
-        String hint = "; the limits are low for a minute after a call of the same sender was stopped";
+        probation.begin(payer, now);
+        String hint = "; the limits are low for a minute after a call of the same sender or sponsor was stopped";
         return isOnProbation ? Optional.of(new Violation.ContractError(error.message() + hint, true)) : violation;
     }
 }

@@ -7,7 +7,7 @@ import org.tallystick.model.AccountId;
 
 /**
  * The senders who have had a call stopped by the brake lately. Such a call is in no block and costs its sender nothing, so
- * without this an account could keep a leader busy for free. For one thread.
+ * without this an account could keep a leader busy for free. A sponsor stands in for the sender. For one thread.
  */
 public final class Probation {
     static final Duration LENGTH = Duration.ofMinutes(1);

@@ -3,8 +3,11 @@ package org.tallystick.internal.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -12,7 +15,10 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.chain.FinalChain;
@@ -26,10 +32,14 @@ import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.samples.Hazards;
 import org.tallystick.spi.consensus.ProposedBlock;
@@ -49,11 +59,15 @@ class BlockBrakeTest {
     private static final LedgerStore STORE = new InMemoryStorage().open(CHAIN, 1);
     private static final BlockState PARENT = FinalChain.open(STORE, GENESIS).head();
     private static final long TIME = PARENT.header().timestamp() + 1;
-    private static final CarriedContracts CONTRACTS = new CarriedContracts(
-            GENESIS,
-            List.of(new TokenContract()),
-            new LoadedVersions(GENESIS, (name, version, code, approvers) -> false, LoadedCode::load),
-            new MockVerifier());
+    private static final CarriedContracts CONTRACTS = carried(GENESIS, new TokenContract());
+
+    private static CarriedContracts carried(Genesis genesis, Contract<?>... builtIn) {
+        return new CarriedContracts(
+                genesis,
+                List.of(builtIn),
+                new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load),
+                new MockVerifier());
+    }
 
     @AfterAll
     static void close() {
@@ -143,6 +157,45 @@ class BlockBrakeTest {
         assertThat(heavy.add(calls(1, 0.1).get(0))).isEmpty();
 
         assertThat(heavy.unitsUsed()).isEqualTo(light.unitsUsed());
+    }
+
+    @Test
+    void aSponsorGetsNoFurtherStopByPayingForAnotherSender() {
+        Signer sponsor = MockSigner.numbered(100);
+        AccountId payer = AccountCodec.idOf(sponsor.publicKey());
+        Genesis genesis = new SoloLedger()
+                .code(CodePackager.of(HAZARDS))
+                .economy(Economy.of("FEE", Map.of(payer, Amount.UNLIMITED)))
+                .genesis();
+        Hash chain = GenesisCodec.chainId(genesis);
+        List<EncodedTransaction> endless = new ArrayList<>();
+        for (Signer sender : List.of(MockSigner.numbered(1), MockSigner.numbered(2))) {
+            Transaction body = Transaction.builder(chain, AccountCodec.idOf(sender.publicKey()))
+                    .place(0, 0)
+                    .validUntil(Instant.ofEpochMilli(genesis.timestamp() + 1_000))
+                    .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(Long.MAX_VALUE)))
+                    .fee(new Fee(Amount.UNLIMITED, 0, Optional.of(payer)))
+                    .build();
+            SignedTransaction signed = TransactionCodec.sign(body, List.of(sender));
+            endless.add(EncodedTransaction.of(TransactionCodec.sponsor(signed, List.of(sponsor))));
+        }
+        CarriedContracts contracts = carried(genesis, new TokenContract(), new FeesContract());
+        List<String> stops = new ArrayList<>();
+        BlockBuilder builder = new BlockBuilder(
+                chain,
+                contracts,
+                null,
+                (id, why) -> stops.add(why.message()),
+                null,
+                Set.of(),
+                () -> 0,
+                new Probation());
+
+        try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
+            builder.tryOut(FinalChain.open(store, genesis).head(), 0, List.of(endless));
+        }
+
+        assertThat(stops).hasSize(2).last().asString().contains("the limits are low");
     }
 
     @Test
