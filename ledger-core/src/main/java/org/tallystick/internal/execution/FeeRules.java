@@ -29,6 +29,12 @@ public final class FeeRules {
     static final HashedKey TARIFF = HashedKey.of(
             StateKey.of(FeesContract.ID, BuiltInContracts.FEES.tariff().stateKey()));
 
+    /**
+     * What only the signing of rounds may use beyond the allowance. Others can make a validator's further duties fail by
+     * being first, and must not get it suspended that way.
+     */
+    private static final long UNITS_TO_ATTEST = AllowanceUse.UNITS_PER_DAY / 10;
+
     /** The prices of one block, or of the present. */
     public record Prices(Tariff tariff, Instant time, long basePrice) {
         /** As of a state, in a block with a timestamp. */
@@ -120,7 +126,7 @@ public final class FeeRules {
                 .get(state.of(FeesContract.ID), party)
                 .map(use -> use.unitsAt(time))
                 .orElse(0L);
-        return used < AllowanceUse.UNITS_PER_DAY
+        return used < AllowanceUse.UNITS_PER_DAY + (Payers.isAttestation(body) ? UNITS_TO_ATTEST : 0)
                 ? new Charge.Free(HashedKey.of(StateKey.of(FeesContract.ID, allowances.stateKey(party))), used)
                 : underpaid("its sender's allowance for free calls is used up; offer a fee, or wait for the refill");
     }

@@ -75,6 +75,8 @@ public final class Payers {
             .map(name -> Bytes.utf8(name + '\0'))
             .toList();
 
+    private static final List<Bytes> ATTESTATION = List.of(Bytes.utf8("Attest\0"));
+
     /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
     private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
 
@@ -125,6 +127,11 @@ public final class Payers {
     /** Whether a transaction is one of the calls by which validators keep the rounds of staking going. */
     static boolean isStakingDuty(Transaction body) {
         return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_DUTIES, body.call());
+    }
+
+    /** Whether a transaction signs a round of staking. */
+    static boolean isAttestation(Transaction body) {
+        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(ATTESTATION, body.call());
     }
 
     /** Whether the success of a transaction entitles an account to a free objection. */
@@ -218,7 +225,7 @@ public final class Payers {
         } else if (hasMembers && AdmissionRules.isExemptObjection(body, state)) {
             return Optional.of(
                     new Payer(Purpose.OBJECTION, ordinary(body, state).organisation(), Optional.empty()));
-        } else if (fees.isPresent() && isStakingDuty(body) && takesPartInRounds(body.sender(), state)) {
+        } else if (fees.isPresent() && isStakingDuty(body) && owesDuty(body, state)) {
             return alone(Purpose.NODES, body);
         }
         return Optional.empty();
@@ -241,10 +248,11 @@ public final class Payers {
                 .isPresent();
     }
 
-    /** A candidate that a round has called attests too, before it has a seat. */
-    private static boolean takesPartInRounds(AccountId sender, StateReads state) {
-        return isValidator(sender, state)
-                || BuiltInContracts.STAKING.isCalled(state.of(Genesis.STAKING_CONTRACT), sender);
+    /** A candidate that a round has called attests too, before it has a seat; it has no other duty. */
+    private static boolean owesDuty(Transaction body, StateReads state) {
+        return isValidator(body.sender(), state)
+                || (isAttestation(body)
+                        && BuiltInContracts.STAKING.isCalled(state.of(Genesis.STAKING_CONTRACT), body.sender()));
     }
 
     /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */

@@ -10,8 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.staking.StakingRecords.Attest;
 import org.tallystick.contract.staking.StakingRecords.CloseRound;
 import org.tallystick.contract.staking.StakingRecords.OpenRound;
+import org.tallystick.contract.staking.StakingRecords.Report;
 import org.tallystick.contract.staking.StakingRecords.Standing;
+import org.tallystick.internal.codec.EvidenceCodec;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.StakingTerms;
 
@@ -77,6 +80,27 @@ class RoundRulesTest {
         assertThat(chain.asNode(0, new Attest(own.key(), 2, own.block()))).isEqualTo("NotDue");
         assertThat(chain.asNode(0, own)).isEqualTo("done");
         assertThat(chain.asNode(0, own)).isEqualTo("NotDue");
+    }
+
+    @Test
+    void callsThatOthersMadeFailNeverCostAValidatorItsSignature() {
+        open();
+        Report late = new Report(Bytes.wrap(new byte[EvidenceCodec.MAX_BYTES]));
+        while (chain.isFree(0, late)) {
+            chain.asNode(0, late);
+        }
+
+        assertThat(chain.isFree(0, chain.attestation(0).orElseThrow())).isTrue();
+    }
+
+    @Test
+    void aCalledCandidateOnlySignsForFree() {
+        chain.register(4, STAKE);
+        chain.takeStep();
+
+        assertThat(chain.isFree(4, chain.attestation(4).orElseThrow())).isTrue();
+        assertThat(chain.isFree(4, new Report(Bytes.utf8("ballast")))).isFalse();
+        assertThat(chain.isFree(4, new CloseRound(1))).isFalse();
     }
 
     @Test

@@ -187,7 +187,14 @@ final class StakedChain {
         return execute(votingKey(candidate), call, Optional.empty());
     }
 
-    private String execute(Signer key, Call<?> call, Optional<Fee> fee) {
+    /** Whether a node's call without a fee could stand in the next block. */
+    boolean isFree(int candidate, Call<?> call) {
+        return new Execution(CONTRACTS, head(), now.toEpochMilli())
+                .add(transaction(votingKey(candidate), call, Optional.empty()))
+                .isEmpty();
+    }
+
+    private EncodedTransaction transaction(Signer key, Call<?> call, Optional<Fee> fee) {
         AccountId sender = AccountCodec.idOf(key.publicKey());
         Transaction.Builder body = Transaction.builder(chainId, sender)
                 .place(0, AccountValidator.nextSequence(reads, sender, 0))
@@ -195,10 +202,13 @@ final class StakedChain {
                 .resourceLimit(config.parameters().maxResourceLimit())
                 .call(CONTRACTS.of(call.getClass()).id(), encode(call).call());
         fee.ifPresent(body::fee);
+        return EncodedTransaction.of(TransactionCodec.sign(body.build(), List.of(key)));
+    }
+
+    private String execute(Signer key, Call<?> call, Optional<Fee> fee) {
         now = now.plusMillis(1);
         Execution execution = new Execution(CONTRACTS, head(), now.toEpochMilli());
-        assertThat(execution.add(EncodedTransaction.of(TransactionCodec.sign(body.build(), List.of(key)))))
-                .isEmpty();
+        assertThat(execution.add(transaction(key, call, fee))).isEmpty();
         BlockState.Executed executed = execution.finish();
         store(executed.changes());
         height++;
