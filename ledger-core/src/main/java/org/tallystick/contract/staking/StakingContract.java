@@ -153,6 +153,14 @@ public final class StakingContract extends StakingRecords {
         return roll.withKey(state, key).map(found -> found.value().validator().node());
     }
 
+    /** Whether a node key is registered for a candidate that can be elected. */
+    public boolean isElectable(StateReader state, NodeId node) {
+        return tables.keys()
+                .get(state, node.key())
+                .flatMap(operator -> roll.electableStake(state, operator))
+                .isPresent();
+    }
+
     /** Whether a {@link Report} would succeed with evidence that holds against these validators of its epoch. */
     public boolean wouldConvict(StateReader state, Evidence evidence, ValidatorSet validators, Instant now) {
         try {

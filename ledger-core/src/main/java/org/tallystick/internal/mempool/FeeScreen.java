@@ -7,12 +7,14 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.FeeRules;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.PeerConduct.Treatment;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Transaction;
 
@@ -52,7 +54,7 @@ final class FeeScreen {
 
     /**
      * Whether a peer's transaction is worth verifying. One that no block could hold counts against the peer; one that comes
-     * late, or finds no room, does not.
+     * late or early, or finds no room, does not.
      *
      * @param further the mempool's other checks, made only if it can pay
      */
@@ -61,16 +63,27 @@ final class FeeScreen {
         Transaction body = transaction.transaction().body();
         if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head) instanceof Charge.Refused)) {
             Optional<Rejection> objection = further.get();
-            if (objection.isEmpty()
-                    || objection.get().isTransient()
-                    || objection.get().reason() == Rejection.Reason.SEQUENCE_USED) {
+            if (objection.isEmpty() || objection.get().isTransient() || isUntimely(objection.get())) {
                 return objection.isEmpty();
             }
         }
-        if (!isValidator(from)) { // a race that an attacker stages must not cut off a validator
+        if (!isValidator(from) && !isCandidate(from, head)) { // a race that an attacker stages must not cut these off
             conduct.sentUnpaid(from, transaction.size(), clock.steady());
         }
         return false;
+    }
+
+    /** Any sender can have an honest peer pass these on, and pay nothing. */
+    private static boolean isUntimely(Rejection objection) {
+        return switch (objection.reason()) {
+            case SEQUENCE_USED, EXPIRED, VALID_TOO_LONG -> true;
+            default -> false;
+        };
+    }
+
+    /** A candidate whose transactions are not read cannot sign a round, and is never elected. */
+    private static boolean isCandidate(NodeId peer, BlockState head) {
+        return BuiltInContracts.STAKING.isElectable(head.of(Genesis.STAKING_CONTRACT), peer);
     }
 
     void sentForged(NodeId from) {

@@ -9,8 +9,10 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Bond;
 import org.tallystick.contract.staking.StakingRecords.CandidateOf;
@@ -19,11 +21,16 @@ import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Resume;
 import org.tallystick.contract.staking.StakingRecords.Standing;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCaller;
@@ -115,6 +122,29 @@ class StakedClusterTest {
         await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 1L, 3L)));
         assertFallsIdle();
         assertThat(validators().epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void aCandidateIsNotCutOffForPassingOnOffersThatLostTheirCover() {
+        start(1);
+        asOperator(4, SimStaking.register(cluster, 4, STAKE));
+        Signer drained = CRYPTO.account(SimStaking.CLIENTS);
+        for (int i = 0; i < 4_500; i++) {
+            Transaction body = Transaction.builder(
+                            GenesisCodec.chainId(cluster.genesis()), AccountCodec.idOf(drained.publicKey()))
+                    .place(0, i)
+                    .validUntil(caller.now().plusSeconds(30))
+                    .call(TokenContract.ID, Bytes.EMPTY)
+                    .fee(Fee.upTo(Amount.UNLIMITED))
+                    .build();
+            SignedTransaction offer = TransactionCodec.sign(body, List.of(drained));
+            cluster.scheduler()
+                    .after(SECOND / 4_000 * i, () -> cluster.network().pushTransaction(4, cluster.nodeOf(1), offer));
+        }
+
+        await(() -> powerOf(4) > 0);
+
+        assertThat(cluster.network().penalties()).isEmpty();
     }
 
     @Test

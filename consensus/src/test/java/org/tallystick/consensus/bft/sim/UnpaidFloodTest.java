@@ -142,6 +142,25 @@ class UnpaidFloodTest {
     }
 
     @Test
+    void anObserverIsNotBlamedForOffersThatExpireOnTheirWay() {
+        paying.begin(100, SECOND);
+        floodFromPeer(1, 4_500, good -> {
+            Transaction body = good.body();
+            Transaction late = Transaction.builder(body.chainId(), body.sender())
+                    .place(0, 0)
+                    .validUntil(new SimCaller(cluster).now().minusSeconds(1))
+                    .call(body.contract(), body.call())
+                    .fee(body.fee().orElseThrow())
+                    .build();
+            return TransactionCodec.sign(late, List.of(crypto.account(1)));
+        });
+        cluster.run(2 * SECOND);
+
+        assertThat(verificationsOf(1)).isZero();
+        assertThat(cluster.network().penalties()).isEmpty();
+    }
+
+    @Test
     void underAPaidFloodThePriceRisesAndAHigherTipIsNeverBusy() {
         SimFlood crowd = new SimFlood(cluster, 1, FUNDED - 1).at(1);
         crowd.begin(2_000, 2 * SECOND);
