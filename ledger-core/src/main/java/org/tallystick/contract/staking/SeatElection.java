@@ -19,7 +19,7 @@ import org.tallystick.model.ValidatorSet;
  *   <li>A validator that did not sign the round gains no weight.
  *   <li>Newcomers have not shown yet that they vote. In their first era they get at most a quarter of the weight together,
  *       less what absent validators have; or as much as the weight that leaves, if that is more. So holding them back
- *       never raises the share of one that stays above what it had.
+ *       never raises the share of one that stays above what it had, unless its own stake has grown.
  * </ul>
  */
 final class SeatElection {
