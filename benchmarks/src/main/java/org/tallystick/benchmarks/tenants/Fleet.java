@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +17,19 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.ChildJvm;
 
 /** Four organisations, each with a {@link HostProgram} on a loopback address of its own. For one thread. */
 final class Fleet implements AutoCloseable {
+    /**
+     * Four saturated hosts share the machine, so a view takes up to a second, and one host's garbage collection as long. With the
+     * default of one second views time out without any attack, and the rate then says nothing about the hostile tenant.
+     */
+    private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);
+
     private final Path root;
     private final List<String> jvmFlags;
     private final ChildJvm[] processes = new ChildJvm[Books.HOSTS];
@@ -75,6 +83,9 @@ final class Fleet implements AutoCloseable {
     Path template(String name, PrivateKey... otherNodes) {
         LedgerTemplate.Member first = members.get(0);
         Genesis.Builder model = NodeSettings.founding("model", List.of())
+                .parameters(Parameters.DEFAULT.toBuilder()
+                        .viewTimeout(VIEW_TIMEOUT, VIEW_TIMEOUT.multipliedBy(2))
+                        .build())
                 .validator(first.validator())
                 .governance(new Governance(List.of(first.governor()), 1, 1));
         Stream.of(otherNodes).forEach(key -> model.node(new NodeId(key.publicKey())));

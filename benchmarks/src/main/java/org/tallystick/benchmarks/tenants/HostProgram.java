@@ -102,6 +102,7 @@ final class HostProgram {
                 host.move(Books.ledgerName(at.apply(1)), words[2]);
                 yield host.tenant(Books.ledgerName(at.apply(1))).isEmpty();
             }
+            case "millis" -> list(at.apply(1), at.apply(2), ledger -> millis(ledger, words[3]));
             case "confirmed" -> list(at.apply(1), at.apply(2), this::confirmedOn);
             case "paid" ->
                 list(
@@ -119,6 +120,14 @@ final class HostProgram {
         String name = Books.ledgerName(ledger);
         return host.ledger(name)
                 .orElseThrow(() -> new IllegalStateException(name + " is not open: " + host.tenant(name)));
+    }
+
+    /** A tenant's counter of seconds. */
+    private long millis(int ledger, String family) {
+        return ledger(ledger).operations().metrics().series().stream()
+                .filter(series -> series.family().equals(family))
+                .mapToLong(series -> Math.round(series.value() * 1000))
+                .sum();
     }
 
     private AccountClient client(int ledger) {

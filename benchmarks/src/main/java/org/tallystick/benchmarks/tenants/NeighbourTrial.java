@@ -3,18 +3,29 @@ package org.tallystick.benchmarks.tenants;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.Output;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.model.Hash;
 
-/** Compares the rate of the busy ledgers with and without a hostile tenant, in turns, so that a machine's drift cancels out. */
+/**
+ * Compares the rate of the busy ledgers with and without a hostile tenant, in turns, so that a machine's drift cancels out.
+ *
+ * <p>After a flood the hostile tenant still works off its queues, at its share. That can lower the rate of a calm phase by about a
+ * twentieth, and raise the ratio as much. So each phase also prints the processor time that the hostile tenant has had.
+ */
 final class NeighbourTrial {
     /** A round. Each kind of phase comes once early and once late. */
     private static final List<Boolean> ATTACKED = List.of(false, true, true, false);
 
     private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(10);
+
+    private static final String PROCESSOR_TIME = "tallystick_tenant_processor_seconds_total";
+    private static final String THROTTLED_TIME = "tallystick_tenant_throttled_seconds_total";
 
     private final Fleet fleet;
     private final int busy;
@@ -67,12 +78,36 @@ final class NeighbourTrial {
     /** Measures one phase, after a fifth of its time for the queues to fill or drain. */
     private double rate(String label) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 5);
+        Usage usedBefore = usage();
         long before = sum(fleet.askAll("confirmed", 0, busy));
         long began = System.nanoTime();
         TimeUnit.NANOSECONDS.sleep(phase.toNanos());
         double rate = (sum(fleet.askAll("confirmed", 0, busy)) - before) / secondsSince(began);
-        Output.say("  %,6.0f transfers/s %s", rate, label);
+        Output.say("  %,6.0f transfers/s %-25s  %s", rate, label, usage().since(usedBefore));
         return rate;
+    }
+
+    /** Milliseconds of all hosts: of their processes, of the hostile tenant and the busy ones, and for which those were slowed. */
+    private record Usage(long hosts, long hostile, long busy, long busyThrottled) {
+        String since(Usage before) {
+            return String.format(
+                    Locale.ROOT,
+                    "ms: hosts %,d, busy %,d, hostile %,d; busy throttled %,d",
+                    hosts - before.hosts,
+                    busy - before.busy,
+                    hostile - before.hostile,
+                    busyThrottled - before.busyThrottled);
+        }
+    }
+
+    private Usage usage() {
+        return new Usage(
+                IntStream.range(0, Books.HOSTS)
+                        .mapToLong(host -> ProcessUsage.cpu(fleet.process(host)).toMillis())
+                        .sum(),
+                sum(fleet.askAll("millis", hostile, hostile + 1, PROCESSOR_TIME)),
+                sum(fleet.askAll("millis", 0, busy, PROCESSOR_TIME)),
+                sum(fleet.askAll("millis", 0, busy, THROTTLED_TIME)));
     }
 
     /** Asks for the hostile tenant's blocks. It is paced, since its own processor time is taken from the hosts. */

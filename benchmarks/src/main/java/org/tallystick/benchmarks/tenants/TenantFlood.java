@@ -76,6 +76,8 @@ final class TenantFlood implements AutoCloseable {
     private SignedTransaction forgery() {
         Bytes call = ledger.state().codec(TokenContract.Transfer.class).encode(Books.payment(host, randomMemo()));
         Transaction body = Transaction.builder(ledger.chainId(), AccountCodec.idOf(falseSignature.key()))
+                .place(0, 0)
+                .resourceLimit(ledger.config().parameters().maxResourceLimit())
                 .validUntil(ledger.now().plus(Duration.ofMinutes(1)))
                 .call(TokenContract.ID, call)
                 .build();

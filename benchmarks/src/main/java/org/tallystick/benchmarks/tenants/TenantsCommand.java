@@ -78,6 +78,9 @@ public final class TenantsCommand implements Callable<Integer> {
             description = "Flags of the hosts' JVMs.")
     private String flags;
 
+    @Option(names = "--only-neighbours", description = "Measure only what the hostile tenant costs the others.")
+    private boolean onlyNeighbours;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
     private Path json;
 
@@ -95,8 +98,9 @@ public final class TenantsCommand implements Callable<Integer> {
         Output.say("The hosts' files and logs are in %s", root);
         Map<String, Object> figures;
         try (Fleet fleet = new Fleet(root, List.of(flags.strip().split("\\s+")))) {
-            figures = new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, rounds, idle), root)
-                    .run();
+            TenantsScenario scenario =
+                    new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, rounds, idle), root);
+            figures = onlyNeighbours ? scenario.runNeighbours() : scenario.run();
         }
         TemporaryDirectory.delete(root);
 
@@ -106,6 +110,7 @@ public final class TenantsCommand implements Callable<Integer> {
             Json.write(json, figures);
         }
         List<String> missed = GOALS.stream()
+                .filter(goal -> !onlyNeighbours || figures.containsKey(goal.figure()))
                 .filter(goal -> !goal.isMetBy(figures))
                 .map(Goal::figure)
                 .toList();

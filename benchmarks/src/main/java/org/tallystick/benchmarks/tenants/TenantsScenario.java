@@ -74,6 +74,17 @@ final class TenantsScenario {
         return figures;
     }
 
+    /** Only founds the ledgers, and measures what the hostile one does to the busy ones. */
+    Map<String, Object> runNeighbours() throws InterruptedException {
+        figures.put("ledgers", plan.ledgers());
+        figures.put("busy", plan.busy());
+        fleet.create();
+        step("founding");
+        found(0, plan.ledgers(), fleet.template("template"), READER);
+        measureNeighbours();
+        return figures;
+    }
+
     private void step(String doing) {
         Output.say("%4.0f s  %s", NeighbourTrial.secondsSince(began), doing);
     }

@@ -56,15 +56,14 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
     /** What a tenant uses of its host. */
     static List<Metrics.Series> metrics(Tenant tenant) {
         return List.of(
-                new Metrics.Series(
-                        "tallystick_tenant_processor_seconds_total",
-                        Metrics.MetricType.COUNTER,
-                        "Processor time that the ledger has used of its host",
-                        "",
-                        Map.of(),
-                        tenant.processorNanos() / 1e9),
+                seconds("tallystick_tenant_processor_seconds_total", "Processor time used", tenant.processorNanos()),
+                seconds("tallystick_tenant_throttled_seconds_total", "Time over its share", tenant.throttledNanos()),
                 bytes("tallystick_tenant_memory_bytes", "Heap for pending transactions and caches", tenant.heldBytes()),
                 bytes("tallystick_tenant_memory_limit_bytes", "Its part of the host's memory", tenant.allowedBytes()));
+    }
+
+    private static Metrics.Series seconds(String name, String help, long nanos) {
+        return new Metrics.Series(name, Metrics.MetricType.COUNTER, help, "", Map.of(), nanos / 1e9);
     }
 
     private static Metrics.Series bytes(String name, String help, long value) {

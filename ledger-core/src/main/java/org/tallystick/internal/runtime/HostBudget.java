@@ -18,6 +18,9 @@ import org.tallystick.model.LedgerException;
 public final class HostBudget implements AutoCloseable {
     private static final int QUOTAS = 4;
 
+    /** Enough for the periodic tasks of some hundreds of idle tenants, which then start no thread. */
+    private static final int CORE_THREADS = 8;
+
     /** Callbacks may block for ever, and all tenants may run the same application. So each gets a smaller part of these. */
     private static final int PART_OF_BLOCKED = 4;
 
@@ -48,7 +51,7 @@ public final class HostBudget implements AutoCloseable {
             long memoryBytes,
             LongSupplier clock,
             ToLongFunction<Thread> threadClock) {
-        this.threads = new HostThreads(name);
+        this.threads = new HostThreads(name, threadClock == null ? 0 : CORE_THREADS);
         this.ofNodes = new ThreadQuota(maxThreads / QUOTAS, 1);
         this.ofCallbacks = new ThreadQuota(maxThreads / QUOTAS, 1);
         this.ofServices = new ThreadQuota(maxThreads / QUOTAS, 1);

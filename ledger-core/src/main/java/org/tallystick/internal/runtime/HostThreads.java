@@ -18,20 +18,28 @@ import org.tallystick.model.SafeText;
 
 /**
  * The threads of a host, which it lends to {@link TaskQueue}s, and its timer. A thread starts when none is free, and ends when
- * it has been free for {@link #KEEP_ALIVE}. Safe for use by several threads.
+ * it has been free for {@link #KEEP_ALIVE}; but a few stay, for the periodic tasks of idle tenants. Safe for use by several threads.
  */
 final class HostThreads {
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
+    /** Not shorter: the caller that starts a thread, perhaps a shared I/O thread, waits until that has had a processor. */
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(8);
+
     private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
 
     private final String name;
+    private final int coreSize;
     private final ScheduledThreadPoolExecutor timer;
     private final List<Thread> started = new ArrayList<>(); // guarded by this; some may have ended
     private final Deque<Carrier> free = new ArrayDeque<>(); // guarded by this; the last came back last
+    private int carriers; // guarded by this
     private volatile boolean closed; // written under this
 
-    /** @param name the first part of the names of the timer, and of threads that are not lent */
-    HostThreads(String name) {
+    /**
+     * @param name the first part of the names of the timer, and of threads that are not lent
+     * @param coreSize the first leases each start a thread until there are this many, and this many stay until the close
+     */
+    HostThreads(String name, int coreSize) {
+        this.coreSize = coreSize;
         this.name = name;
         timer = new ScheduledThreadPoolExecutor(
                 1, body -> newThread("timer", body), new ThreadPoolExecutor.DiscardPolicy());
@@ -83,15 +91,24 @@ final class HostThreads {
     private void begin(Lease lease) {
         Carrier carrier;
         synchronized (this) {
-            carrier = free.pollLast();
-            if (carrier != null) {
+            carrier = carriers < coreSize ? null : free.pollLast();
+            if (carrier == null) {
+                carriers++;
+            } else {
                 carrier.next = lease;
             }
         }
-        if (carrier == null) {
-            new Carrier(lease).thread.start();
-        } else {
+        if (carrier != null) {
             LockSupport.unpark(carrier.thread);
+            return;
+        }
+        try {
+            new Carrier(lease).thread.start();
+        } catch (OutOfMemoryError e) {
+            synchronized (this) {
+                carriers--;
+            }
+            throw e;
         }
     }
 
@@ -153,18 +170,28 @@ final class HostThreads {
         }
 
         private boolean awaitLease() {
+            while (true) {
+                awaitLeaseBriefly();
+                if (next != null) {
+                    return true;
+                }
+                synchronized (HostThreads.this) {
+                    if (next == null && (closed || carriers > coreSize)) {
+                        free.remove(this);
+                        carriers--;
+                        return false;
+                    }
+                }
+            }
+        }
+
+        private void awaitLeaseBriefly() {
             long left = KEEP_ALIVE.toNanos();
             long end = SystemRuntime.now() + left;
             while (next == null && !closed && left > 0) {
                 Thread.interrupted();
                 LockSupport.parkNanos(this, left);
                 left = end - SystemRuntime.now();
-            }
-            if (next != null) {
-                return true;
-            }
-            synchronized (HostThreads.this) {
-                return !free.remove(this);
             }
         }
     }

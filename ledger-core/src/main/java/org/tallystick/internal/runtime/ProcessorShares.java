@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
  *
  * <ul>
  *   <li>its max-min fair share of what the busy tenants use together, with a quarter on top;
- *   <li>the processors for which no thread of another tenant is ready to run.
+ *   <li>the processors for which no thread of another tenant is ready to run, unless the machine is saturated.
  * </ul>
  *
  * <p>How long threads are ready to run follows from the <i>stretch</i>: the time that tasks which never block take, divided by the
@@ -40,6 +40,12 @@ final class ProcessorShares {
 
     /** A tenant that waits for processors is taken to want at most this many times what it gets. */
     private static final double MAX_DEMAND = 4;
+
+    /**
+     * At this stretch no processor counts as spare, and above half of it ever less. The other tenants may have few threads ready
+     * only because they wait for peers, which a flood slows down too.
+     */
+    private static final double SATURATED = 6;
 
     private static final long MAX_STRETCH = 64;
 
@@ -87,6 +93,7 @@ final class ProcessorShares {
     /** The processor time of one tenant. */
     final class Share implements AutoCloseable {
         private final Rate used = new Rate();
+        private volatile long overdrawnNanos;
         private volatile long debt; // written under the lock of the shares, as what follows
         private volatile long earned; // the sum of its allowances
         private volatile long credit; // the burst, and the allowance for the present period
@@ -98,6 +105,11 @@ final class ProcessorShares {
 
         long usedNanos() {
             return used.total.get();
+        }
+
+        /** For how long the tenant has been beyond its allowance, in all. */
+        long overdrawnNanos() {
+            return overdrawnNanos;
         }
 
         private boolean isOverdrawn() {
@@ -187,6 +199,7 @@ final class ProcessorShares {
                 .sorted()
                 .toArray();
         double fair = Math.max(MIN_ALLOWANCE, HEADROOM * fairShare(busy, Math.min(stretch, MAX_DEMAND)));
+        double trust = Math.max(0, Math.min(1, 2 - 2 * stretch / SATURATED));
         double claimed = 0;
         for (double used : busy) {
             claimed += claim(used, stretch);
@@ -195,12 +208,13 @@ final class ProcessorShares {
             Share share = all.get(i);
             boolean isBusy = share.used.average * stretch >= BUSY;
             double spare = processors - claimed + (isBusy ? claim(share.used.average, stretch) : 0);
-            double rate = Math.max(fair, spare);
+            double rate = Math.max(fair, spare * trust);
             long allowance = (long) (period * rate);
             share.credit = BURST_NANOS + (long) (PERIOD_NANOS * rate);
             share.limited = busy.length > (isBusy ? 1 : 0);
             share.debt = share.limited ? Math.max(0, Math.min(MAX_DEBT_NANOS, share.debt + added[i] - allowance)) : 0;
             share.earned = share.earned + allowance;
+            share.overdrawnNanos = share.overdrawnNanos + (share.isOverdrawn() ? period : 0);
         }
     }
 

@@ -74,6 +74,11 @@ public final class Tenant implements AutoCloseable {
         return share.usedNanos();
     }
 
+    /** For how many nanoseconds the tenant has been slowed, because it had used more than its share. */
+    public long throttledNanos() {
+        return share.overdrawnNanos();
+    }
+
     /** The bytes that the tenant may use for pending transactions and caches now, or as soon as it is no longer idle. */
     public long allowedBytes() {
         return budget.memoryOf(this);

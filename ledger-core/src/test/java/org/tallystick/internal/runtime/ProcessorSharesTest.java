@@ -109,6 +109,15 @@ class ProcessorSharesTest {
     }
 
     @Test
+    void onASaturatedMachineTenantsThatMostlyWaitLeaveNothingSpare() {
+        foreignThreads = 20;
+        List<Worker> waiting = tenants(20, 0.004);
+        List<Worker> flood = tenant(4, 1, 0);
+        run();
+        assertThat(processorsOf(flood)).isLessThan(0.1 * processorsOf(waiting));
+    }
+
+    @Test
     void aTenantUsesWhatTheOthersLeave() {
         List<Worker> light = tenants(10, 0.02);
         List<Worker> heavy = tenant(2, 1, 0);
