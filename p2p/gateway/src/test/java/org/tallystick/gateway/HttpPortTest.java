@@ -10,19 +10,24 @@ import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Metrics;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.projection.Town;
 
@@ -152,6 +157,41 @@ class HttpPortTest extends SharedPortFixture {
                 .contains("access-control-allow-origin: " + SHARED);
         assertThat(outcome(ask(port, "POST /ledgers/delft/v1/transactions", reader, "Content-Length: 4190000")))
                 .isEqualTo("413 TOO_LARGE");
+    }
+
+    @Test
+    void aRevokedReaderNoLongerSeesTheHealthOfAHiddenLedger() {
+        HttpPort port = open(loopback());
+        start(HttpGateway.on(port, "delft"), delft);
+        PrivateKey leaver = Town.key(70);
+        AccessContract.Holder role = new AccessContract.Holder(HttpGateway.ROLE, Town.id(leaver), "");
+        Town.decide(delft, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
+        String reader = "Authorization: " + bearer(delft, port.uri(), leaver, 300);
+        Callable<String> health = () -> outcome(ask(port, "GET /ledgers/delft/health/live", reader));
+        await().atMost(Duration.ofMinutes(1)).until(health, "200"::equals);
+
+        Town.decide(delft, new AccessContract.Revoke(role));
+
+        await().atMost(Duration.ofMinutes(1)).until(health, "401 UNKNOWN_READER"::equals);
+    }
+
+    @Test
+    void aForwardedRequestCarriesNoSecondOneAndNoAddressOfItsChoice() throws IOException {
+        ServerSocket owner = closedLater(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        HttpPort front = open(loopback()
+                .placement(name -> Optional.of(new InetSocketAddress(owner.getInetAddress(), owner.getLocalPort()))));
+        String inner = "GET /metrics HTTP/1.1\r\n\r\n";
+        send(
+                front,
+                "POST /ledgers/delft/v1/transactions",
+                Integer.toHexString(inner.length()) + "\r\n" + inner + "\r\n0\r\nX-Forwarded-For: 192.0.2.2\r\n\r\n",
+                "Transfer-Encoding: chunked",
+                "Connection: content-length, x-forwarded-for",
+                "X-Forwarded-For: 192.0.2.1");
+
+        assertThat(readUntil(closedLater(owner.accept()), inner).toLowerCase(Locale.ROOT))
+                .contains("content-length: " + inner.length() + "\r\n", "x-forwarded-for: 127.0.0.1\r\n")
+                .doesNotContain("192.0.2.", "transfer-encoding", "connection:");
     }
 
     @Test

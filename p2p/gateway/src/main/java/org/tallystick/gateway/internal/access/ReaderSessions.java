@@ -44,6 +44,12 @@ final class ReaderSessions {
                     .map(DatedDecision::decision);
         }
 
+        /** Whether any of its decisions is not too old. */
+        boolean hasFreshDecision(long nowNanos) {
+            return decisions.keySet().stream()
+                    .anyMatch(scope -> freshDecision(scope, nowNanos).isPresent());
+        }
+
         /** This session with one more decision. A session that is full drops its earlier ones. */
         Session with(AccessScope scope, DatedDecision dated, GatewayPayer newPayer) {
             Map<AccessScope, DatedDecision> kept = new HashMap<>();

@@ -97,12 +97,23 @@ public final class Readers implements RequestAuthorizer {
 
     /** Whether the statement of a request has been accepted before and has not ended, and its account pays for itself. */
     public boolean remembers(GatewayRequest head) {
-        return head.headers()
-                .find("authorization")
-                .flatMap(header -> sessions.find(ReaderSessions.keyOf(header, head.gatewayAddresses())))
+        return sessionOf(head)
                 .filter(session -> !session.payer().isAnonymous())
                 .filter(session -> ledger.now().isBefore(session.statement().until()))
                 .isPresent();
+    }
+
+    /** Whether the ledger has judged the statement of a request within the last second. */
+    public boolean hasJustJudged(GatewayRequest head) {
+        return sessionOf(head)
+                .filter(session -> session.hasFreshDecision(nanoTime.getAsLong()))
+                .isPresent();
+    }
+
+    private Optional<Session> sessionOf(GatewayRequest head) {
+        return head.headers()
+                .find("authorization")
+                .flatMap(header -> sessions.find(ReaderSessions.keyOf(header, head.gatewayAddresses())));
     }
 
     /**

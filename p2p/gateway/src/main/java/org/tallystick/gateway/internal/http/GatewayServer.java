@@ -140,22 +140,25 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
         return ledger.chainId();
     }
 
+    /** A route with a scope judges its reader again. Without one, as for health, a revoked reader would stay unnoticed. */
     @Override
     public boolean remembers(GatewayRequest head) {
-        return readers.remembers(head);
+        return readers.remembers(head)
+                && (readers.hasJustJudged(head) || scopeOf(head).isPresent());
     }
 
+    /** Every client needs the scope {@code client} before any other. */
     @Override
     public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress) {
-        return readers.knows(head, progress, scopeOf(head));
+        return readers.knows(head, progress, scopeOf(head).orElse(AccessScope.CLIENT));
     }
 
-    /** A public or wrong request has no scope of its own. Every client needs this one before any other. */
-    private AccessScope scopeOf(GatewayRequest head) {
+    /** A public or wrong request has no scope of its own. */
+    private Optional<AccessScope> scopeOf(GatewayRequest head) {
         try {
-            return table.match(head).scope().orElse(AccessScope.CLIENT);
+            return table.match(head).scope();
         } catch (HttpProblem | IllegalArgumentException wrong) {
-            return AccessScope.CLIENT;
+            return Optional.empty();
         }
     }
 

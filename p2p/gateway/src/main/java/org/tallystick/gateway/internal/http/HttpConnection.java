@@ -80,7 +80,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         this.site = services.router().front();
         this.writer = new ResponseWriter(
                 channel, () -> site.cors(), services.timeouts().keepAlive());
-        this.lease = services.places().open(peerAsPayer.at(""), this::abortFromAnyThread);
+        this.lease = services.places().open(peerAsPayer, this::abortFromAnyThread);
         channel.closeFuture().addListener(closed -> {
             lease.end();
             forgetRequest();
@@ -162,7 +162,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     private void onHead(HttpRequest arrived) {
         head = Optional.of(arrived);
         GatewayPayer client = clientOf(arrived);
-        lease.arriveFrom(client.at(""));
+        lease.arriveFrom(client);
         SiteRouter.SiteChoice choice = services.router().route(arrived);
         site = choice.site();
         GatewayRequest parsed = services.headReader().read(arrived, choice.addresses(), client);

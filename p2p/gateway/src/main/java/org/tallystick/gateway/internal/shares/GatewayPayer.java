@@ -86,12 +86,12 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
 
     /**
      * This payer among those of all ledgers on its port. Anonymous clients together count as one ledger, and divide that share by
-     * ledger again: they choose freely which ledgers they ask, and must not gain by asking many.
+     * address alone: they choose freely which ledgers they ask, and must not gain by asking many.
      *
      * @param name empty on a private port, and for a request that no ledger has taken
      */
     public GatewayPayer at(String name) {
-        return isAnonymous() ? within("ledger " + name) : new GatewayPayer(name, tier, path);
+        return isAnonymous() ? this : new GatewayPayer(name, tier, path);
     }
 
     /** The same payer inside one more group, which is wider than its others. */

@@ -100,6 +100,22 @@ class GatewayPlacesTest {
         assertThat(readers).allMatch(Channel::isOpen);
     }
 
+    /** The readers whose requests go to another process are anonymous here, and at no ledger. */
+    @Test
+    void oneAddressThatSpreadsOverManyLedgersDisplacesNoOtherNetwork() {
+        List<Channel> forwarded =
+                Stream.<Channel>generate(EmbeddedChannel::new).limit(9).toList();
+        for (int i = 0; i < forwarded.size(); i++) {
+            open(forwarded.get(i), address((1 + i) + ".0.0.1").at("")).settle();
+        }
+
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED.at("")).moveTo(SHARED.at("town-" + i));
+        }
+
+        assertThat(forwarded).allMatch(Channel::isOpen);
+    }
+
     @Test
     void aLeaseTakesNothingAfterItsChannelHasClosed() {
         Channel channel = new EmbeddedChannel();
