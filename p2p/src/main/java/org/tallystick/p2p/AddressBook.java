@@ -134,7 +134,8 @@ final class AddressBook {
         }
     }
 
-    private static InetSocketAddress address(String host, int port) {
+    /** Unresolved unless the host is an IP address in text. */
+    static InetSocketAddress address(String host, int port) {
         InetAddress literal = literal(host);
         return literal == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(literal, port);
     }

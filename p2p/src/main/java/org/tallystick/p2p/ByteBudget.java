@@ -43,13 +43,12 @@ final class ByteBudget {
 
         /** Takes a number of bytes if the allowance has room; returns whether it did. */
         boolean tryTake(long bytes) {
-            return tryTake(bytes, allowance());
+            return hasRoom(bytes) && add(bytes);
         }
 
-        /** The same for what matters less: a quarter of the allowance is not for it. */
+        /** The same for what matters less. */
         boolean tryTakeLeavingReserve(long bytes) {
-            long allowance = allowance();
-            return tryTake(bytes, allowance - allowance / 4);
+            return hasRoomLeavingReserve(bytes) && add(bytes);
         }
 
         /** Whether a number of bytes could be taken now. */
@@ -57,8 +56,10 @@ final class ByteBudget {
             return held.get() + bytes <= allowance();
         }
 
-        private boolean tryTake(long bytes, long upTo) {
-            return held.get() + bytes <= upTo && add(bytes);
+        /** The same without the last quarter of the allowance, and of the whole budget. */
+        boolean hasRoomLeavingReserve(long bytes) {
+            long allowance = allowance();
+            return held.get() + bytes <= allowance - allowance / 4 && used.get() + bytes <= limit - limit / 4;
         }
 
         /** Takes a number of bytes regardless of the allowance, for data that has arrived. */

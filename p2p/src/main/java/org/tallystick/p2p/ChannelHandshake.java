@@ -39,6 +39,10 @@ final class ChannelHandshake {
         listenAddress = Wire.Address.newBuilder().setHost(host).setPort(port).build();
     }
 
+    Wire.Address listenAddress() {
+        return listenAddress;
+    }
+
     /** Offers a channel for a ledger that has none on the link. */
     void offer(PeerLink link, LedgerPeers ledger) {
         PeerChannel channel = PeerChannel.open(link, ledger, link.channels().nextNumber(), null);
@@ -96,7 +100,7 @@ final class ChannelHandshake {
         if (link.proofs().isProven(node)) {
             answer(link, offer, ledger, node);
         } else if (link.proofs().beginCheck(offer.tag(), proof)) {
-            check(link, offer.tag(), proof);
+            check(link, proof);
         }
     }
 
@@ -106,12 +110,12 @@ final class ChannelHandshake {
     }
 
     /** On another thread, where the sender cannot time it with a ping. */
-    private void check(PeerLink link, Hash tag, Bytes proof) {
+    private void check(PeerLink link, Bytes proof) {
         LinkProofs proofs = link.proofs();
         io.inParallel(() -> {
             boolean isTrue = proofs.verifies(proof, verifier);
             io.execute(() -> {
-                proofs.endCheck(tag, proof, isTrue);
+                proofs.endCheck(proof, isTrue);
                 if (isTrue) {
                     examineAll(link);
                 }

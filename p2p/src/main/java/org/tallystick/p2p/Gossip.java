@@ -68,6 +68,11 @@ final class Gossip {
         }
     }
 
+    /** Gives back what other ledgers are short of. */
+    void trim() {
+        topics.values().forEach(GossipTopic::trim);
+    }
+
     /** Forgets all items. */
     void drop() {
         topics.values().forEach(GossipTopic::close);

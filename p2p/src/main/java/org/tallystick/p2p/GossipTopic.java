@@ -117,6 +117,10 @@ final class GossipTopic {
         return fetches.isEmpty();
     }
 
+    void trim() {
+        cache.trim();
+    }
+
     /** Gives its memory back to the port. */
     void close() {
         cache.close();

@@ -11,7 +11,7 @@ import org.tallystick.model.Hash;
  * is room, the items themselves, to serve those that ask. Bounded in number and in bytes; the oldest make way. I/O thread
  * only.
  *
- * <p>Each item noted has a number, counted from 0, and a place in flat arrays, which the garbage collector neither copies nor
+ * <p>Each item noted has a number, which holds until the next is noted, and a place in flat arrays, which the garbage collector neither copies nor
  * looks through. Items whose ids fall into one bucket are chained from the newest to the oldest, so that a chain simply
  * ends at the first that has been overwritten, and nothing is ever taken out of one. Buckets depend on a number that only
  * this node knows and on 64 bits of an id, or a peer could make ids that all fall into one.
@@ -37,6 +37,7 @@ final class ItemCache {
     private final Map<Hash, OutFrame> frames = new LinkedHashMap<>();
     private long count;
     private long storedBytes;
+    private boolean storedLately;
 
     /**
      * An empty cache.
@@ -65,7 +66,7 @@ final class ItemCache {
         return empty;
     }
 
-    /** Makes more room while no item has had to make way, so that each is at the place that has its number. */
+    /** Makes more room when the oldest item is at the first place, so that each can take its place as its number. */
     private void grow() {
         int wanted = (int) Math.min(maxItems, 2L * room);
         long placeBytes = Hash.SIZE + 1 + (wordsOfPeers + 3L) * Long.BYTES;
@@ -73,6 +74,7 @@ final class ItemCache {
             return;
         }
         share.force((wanted - room) * placeBytes);
+        count = room;
         room = wanted;
         ids = Arrays.copyOf(ids, room * Hash.SIZE);
         known = Arrays.copyOf(known, room * wordsOfPeers);
@@ -103,7 +105,7 @@ final class ItemCache {
     }
 
     private long add(Hash id) {
-        if (count == room && room < maxItems) {
+        if (room < maxItems && count > 0 && place(count) == 0) {
             grow();
         }
         long item = count++;
@@ -159,14 +161,32 @@ final class ItemCache {
         if (frames.putIfAbsent(id, frame) == null) {
             storedBytes += frame.cost();
             share.force(frame.cost());
-            Iterator<OutFrame> oldest = frames.values().iterator();
-            while ((storedBytes > maxBytes || !share.hasRoom(0)) && frames.size() > 1) {
-                int cost = oldest.next().cost();
-                storedBytes -= cost;
-                share.giveBack(cost);
-                oldest.remove();
-            }
+            storedLately = true;
+            shrinkToRoom();
         }
+    }
+
+    /** For the slow rounds of the port: a cache that stores nothing would keep what it took while there was room. */
+    void trim() {
+        shrinkToRoom();
+        storedLately = false;
+    }
+
+    private void shrinkToRoom() {
+        Iterator<OutFrame> oldest = frames.values().iterator();
+        while (mustShrink()) {
+            int cost = oldest.next().cost();
+            storedBytes -= cost;
+            share.giveBack(cost);
+            oldest.remove();
+        }
+    }
+
+    private boolean mustShrink() {
+        if (frames.size() > 1) {
+            return storedBytes > maxBytes || !share.hasRoom(0);
+        }
+        return frames.size() == 1 && !storedLately && !share.hasRoom(0);
     }
 
     /** Gives its memory back to the port. */

@@ -3,7 +3,6 @@ package org.tallystick.p2p;
 import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +34,7 @@ final class LedgerPeers {
     private final IoThread io;
     private final SafeListener listener;
     private final Predicate<NodeId> admission;
-    private final ByteBudget.Share queueShare;
-    private final ByteBudget.Share unfinishedShare;
+    private final LedgerMemory memory;
     private final LedgerPace pace;
     private final Inbox inbox;
     private final PeerTable peers;
@@ -58,8 +56,7 @@ final class LedgerPeers {
         this.io = port.io().forLedger(context.runtime());
         this.listener = new SafeListener(listener, io);
         this.admission = guarded(context.admission());
-        this.queueShare = port.budgets().queues().share();
-        this.unfinishedShare = port.budgets().unfinished().share();
+        this.memory = new LedgerMemory(port, io, channels);
         this.pace = new LedgerPace(io, context.runtime());
         this.inbox = new Inbox(io, port.budgets().calls().share());
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
@@ -85,8 +82,8 @@ final class LedgerPeers {
         return io;
     }
 
-    ByteBudget.Share queueShare() {
-        return queueShare;
+    LedgerMemory memory() {
+        return memory;
     }
 
     LedgerPace pace() {
@@ -126,6 +123,7 @@ final class LedgerPeers {
     void tend() {
         search.pursueAll();
         gossip.dropIfIdle();
+        gossip.trim();
     }
 
     private void onForgotten(AddressBook.Entry entry) {
@@ -274,30 +272,6 @@ final class LedgerPeers {
         }
     }
 
-    // --- memory ---
-
-    /** The ledger's share has no room for an urgent frame: sheds the peer for which the most waits. */
-    void makeRoomFor(OutFrame frame) {
-        if (!queueShare.hasRoom(frame.cost())) { // else a peer has been shed for it already
-            channels.stream()
-                    .filter(channel -> channel.queuedBytes() > 0)
-                    .max(Comparator.comparingLong(PeerChannel::queuedBytes))
-                    .ifPresent(most -> most.end(DisconnectReason.TOO_SLOW, "it reads too slowly, and memory is short"));
-        }
-    }
-
-    /** The unfinished frames of a channel have grown or shrunk. Above the ledger's share, sheds the peer with the most. */
-    void onUnfinished(int change) {
-        boolean fits = change < 0 || unfinishedShare.hasRoom(change);
-        unfinishedShare.force(change);
-        if (!fits) {
-            channels.stream()
-                    .max(Comparator.comparingInt(PeerChannel::unfinishedBytes))
-                    .ifPresent(most -> most.end(
-                            DisconnectReason.OVERLOAD, "too many bytes of unfinished messages from all peers"));
-        }
-    }
-
     /** Ends all channels, and gives back all that it has of the port. Idempotent. */
     void close() {
         search.stop();
@@ -305,8 +279,7 @@ final class LedgerPeers {
         io.mute();
         gossip.drop();
         inbox.close();
-        queueShare.close();
-        unfinishedShare.close();
+        memory.close();
         port.knownHosts().changed();
     }
 }

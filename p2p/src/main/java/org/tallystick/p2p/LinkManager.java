@@ -2,9 +2,12 @@ package org.tallystick.p2p;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
@@ -13,6 +16,10 @@ import org.tallystick.p2p.wire.Wire;
  * Decides which links may come up and stay: one for each pair of ports, and only for a short time without a channel. After TLS
  * both sides greet; then the side with the smaller port key has the say on whether this link counts, so that two that were
  * dialled at once from both ends never cancel each other. I/O thread only.
+ *
+ * <p>Any ledger can lead a port to an address that passes TCP on to an honest port. The owner of that address cannot read the link,
+ * but could hold up all ledgers on it. So a link gives way to a <i>direct</i> one: one whose dialled address the dialled port
+ * calls its own.
  */
 final class LinkManager implements LinkEvents {
     /** The version of the frames. */
@@ -78,18 +85,28 @@ final class LinkManager implements LinkEvents {
         parts.dialer().onSecured(link);
         if (link.port().equals(self)) {
             link.end(DisconnectReason.SELF, "a node does not connect with itself");
-        } else if (!link.isInbound() && isDuplicate(link)) {
+        } else if (link.isInbound()) {
+            nonces.put(link, newNonce()); // it greets when it has heard which address was dialled
+        } else if (hasDirectRival(link)) {
             link.end(DisconnectReason.DUPLICATE, "connected already");
         } else {
-            Hash nonce = Hash.ofWords(io.chance(), io.chance(), io.chance(), io.chance()); // unique, not secret
-            nonces.put(link, nonce);
-            link.send(Frames.control(
-                    FrameType.HELLO,
-                    Wire.Hello.newBuilder()
-                            .setWireVersion(WIRE_VERSION)
-                            .setNonce(ByteString.copyFrom(nonce.toArray()))
-                            .build()));
+            nonces.put(link, newNonce());
+            Wire.Address.Builder dialled = Wire.Address.newBuilder()
+                    .setHost(NetUtil.toAddressString(link.remote().getAddress()))
+                    .setPort(link.remote().getPort());
+            greet(link, Wire.Hello.newBuilder().setDialled(dialled));
         }
+    }
+
+    /** Unique, not secret. */
+    private Hash newNonce() {
+        return Hash.ofWords(io.chance(), io.chance(), io.chance(), io.chance());
+    }
+
+    private void greet(PeerLink link, Wire.Hello.Builder hello) {
+        hello.setWireVersion(WIRE_VERSION)
+                .setNonce(ByteString.copyFrom(nonces.get(link).toArray()));
+        link.send(Frames.control(FrameType.HELLO, hello.build()));
     }
 
     @Override
@@ -98,7 +115,7 @@ final class LinkManager implements LinkEvents {
             case HELLO -> onHello(link, Frames.read(Wire.Hello.parser(), body));
             case READY -> {
                 Frames.read(Wire.Ready.parser(), body);
-                establish(link);
+                onReady(link);
             }
             case OFFER -> parts.handshake().onOffer(link, Frames.read(Wire.Offer.parser(), body));
             case ACCEPT -> parts.handshake().onAccept(link, Frames.read(Wire.Accept.parser(), body));
@@ -118,7 +135,11 @@ final class LinkManager implements LinkEvents {
         }
         Hash nonce =
                 Hash.of(Frames.readFixed(theirs.getNonce(), Hash.SIZE, "nonce").toArray());
-        link.greeted(new LinkProofs(self, nonces.remove(link), link.port(), nonce));
+        boolean isDirect = link.isInbound() ? isOwn(theirs.getDialled(), link) : theirs.getDirect();
+        if (link.isInbound()) {
+            greet(link, Wire.Hello.newBuilder().setDirect(isDirect));
+        }
+        link.greeted(new LinkProofs(self, nonces.remove(link), link.port(), nonce), isDirect);
         if (self.compareTo(link.port()) > 0) {
             return;
         }
@@ -130,11 +151,39 @@ final class LinkManager implements LinkEvents {
         }
     }
 
-    /** Whether another link to the same port has received data as recently as a live one must have. */
+    /** Whether an address is the one that this port announces, or the one at which a link has reached it. */
+    private boolean isOwn(Wire.Address dialled, PeerLink link) {
+        if (!AddressBook.dialable(dialled.getHost(), dialled.getPort())) {
+            return false;
+        }
+        Wire.Address announced = parts.handshake().listenAddress();
+        InetSocketAddress address = AddressBook.address(dialled.getHost(), dialled.getPort());
+        return address.equals(link.local())
+                || address.equals(AddressBook.address(announced.getHost(), announced.getPort()));
+    }
+
+    /** The peer's choice counts, but not a late one that a man in the middle has kept back until a direct link was up. */
+    private void onReady(PeerLink link) {
+        if (!link.isDirect() && hasDirectRival(link)) {
+            link.end(DisconnectReason.DUPLICATE, "connected already");
+        } else {
+            establish(link);
+        }
+    }
+
     private boolean isDuplicate(PeerLink link) {
-        PeerLink other = links.get(link.port());
-        return other != null
-                && io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 2;
+        return link.isDirect() ? hasDirectRival(link) : rivalOf(link).isPresent();
+    }
+
+    private boolean hasDirectRival(PeerLink link) {
+        return rivalOf(link).filter(PeerLink::isDirect).isPresent();
+    }
+
+    /** Another link to the same port, if it has received data as recently as a live one must have. */
+    private Optional<PeerLink> rivalOf(PeerLink link) {
+        return Optional.ofNullable(links.get(link.port()))
+                .filter(other ->
+                        io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 2);
     }
 
     /** The two sides agree that this link counts; it takes the place of another between them. */

@@ -35,7 +35,7 @@ final class LinkProofs {
     private final Hash incoming;
     private final Map<PublicKey, Bytes> own = new HashMap<>();
     private final Set<NodeId> proven = new HashSet<>();
-    private final Set<Bytes> beingChecked = new HashSet<>();
+    private final Map<Bytes, Set<Hash>> beingChecked = new HashMap<>(); // with the tags that wait for each
     private final Set<Hash> barredTags = new HashSet<>();
 
     LinkProofs(PublicKey ownPort, Hash ownNonce, PublicKey otherPort, Hash otherNonce) {
@@ -93,15 +93,23 @@ final class LinkProofs {
     /**
      * Whether the proof in an offer is to be checked now. A ledger has one check at a time on a link, and none after a false
      * proof: a stranger could otherwise add up the time of many checks, and learn from it that the ledger is here.
+     *
+     * <p>A ledger that finds the proof under check for another takes that result as its own. If it were spared a false one, its
+     * next answer would tell whether the other ledger is here.
      */
     boolean beginCheck(Hash tag, Bytes proof) {
-        return !beingChecked.contains(proof) && barredTags.add(tag) && beingChecked.add(proof);
+        if (!barredTags.add(tag)) {
+            return false;
+        }
+        Set<Hash> waiting = beingChecked.computeIfAbsent(proof, first -> new HashSet<>());
+        waiting.add(tag);
+        return waiting.size() == 1;
     }
 
-    void endCheck(Hash tag, Bytes proof, boolean isTrue) {
-        beingChecked.remove(proof);
+    void endCheck(Bytes proof, boolean isTrue) {
+        Set<Hash> waiting = beingChecked.remove(proof);
         if (isTrue) {
-            barredTags.remove(tag);
+            barredTags.removeAll(waiting);
             noteProven(nodeOf(proof));
         }
     }

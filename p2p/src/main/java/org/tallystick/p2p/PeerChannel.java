@@ -57,7 +57,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.peer = offeredBy;
         this.inbound = offeredBy != null;
         this.stage = inbound ? Stage.ACCEPTED : Stage.OFFERED;
-        this.outbox = new SendQueue(number, ledger.limits(), ledger.queueShare());
+        this.outbox = new SendQueue(number, ledger.limits(), ledger.memory().queues());
         this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
     }
 
@@ -167,7 +167,7 @@ final class PeerChannel implements FrameAssembler.Sink {
     @Override
     public void onUnfinished(int change) {
         unfinishedBytes += change;
-        ledger.onUnfinished(change);
+        ledger.memory().onUnfinished(change);
     }
 
     private void onViolation(String text) {
@@ -185,7 +185,7 @@ final class PeerChannel implements FrameAssembler.Sink {
                     .execute(() ->
                             end(DisconnectReason.TOO_SLOW, "it does not read its consensus messages fast enough"));
         } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
-            ledger.io().execute(() -> ledger.makeRoomFor(frame));
+            ledger.memory().onNoRoomFor(frame, this);
         } else if (offer == SendQueue.Offer.QUEUED) {
             link.writer().wake(outbox);
         }

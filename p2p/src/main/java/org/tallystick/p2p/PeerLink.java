@@ -71,6 +71,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private long lastAsked;
     private long unusedSince;
     private int channelsUp;
+    private boolean direct;
     private boolean wasUsed;
     private boolean paused;
 
@@ -151,6 +152,16 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return remote;
     }
 
+    /** This side's end of the socket. */
+    InetSocketAddress local() {
+        return (InetSocketAddress) socket.localAddress();
+    }
+
+    /** Whether the dialled port has called the dialled address its own. False before the peer's hello. */
+    boolean isDirect() {
+        return direct;
+    }
+
     LinkChannels channels() {
         return channels;
     }
@@ -221,7 +232,8 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         super.userEventTriggered(ctx, event);
     }
 
-    void greeted(LinkProofs newProofs) {
+    void greeted(LinkProofs newProofs, boolean isDirect) {
+        direct = isDirect;
         proofs = newProofs;
         stage = Stage.WAITING;
     }

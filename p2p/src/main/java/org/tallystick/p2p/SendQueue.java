@@ -20,7 +20,7 @@ final class SendQueue {
         DROPPED,
         /** It is one that a peer must not miss, and its lane is full: the peer has to be shed. */
         OVERFLOW,
-        /** The same, but it is what waits for all peers together that leaves no room. */
+        /** What waits for all peers together leaves no room; it is gone. */
         SHARED_OVERFLOW
     }
 
@@ -60,7 +60,7 @@ final class SendQueue {
                 return urgent ? Offer.OVERFLOW : Offer.DROPPED;
             }
             if (!(urgent ? shared.tryTake(frame.cost()) : shared.tryTakeLeavingReserve(frame.cost()))) {
-                return urgent ? Offer.SHARED_OVERFLOW : Offer.DROPPED;
+                return Offer.SHARED_OVERFLOW;
             }
             queue.bytes += frame.cost();
             queue.frames.add(frame);

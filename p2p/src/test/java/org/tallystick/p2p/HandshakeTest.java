@@ -149,10 +149,9 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void aPeerThatGreetsAndNeverGoesOnIsGivenUp() throws Exception {
+    void aPeerThatNeverGreetsIsGivenUp() throws Exception {
         TestNode node = start(1, timed(t -> t.withHandshake(Duration.ofSeconds(1), Duration.ofSeconds(2))));
         RawPeer peer = connect(node);
-        peer.expect(FrameType.HELLO);
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.HANDSHAKE_FAILED);
     }
 

@@ -121,6 +121,36 @@ class ItemCacheTest {
         assertThat(neighbour.allowance()).isEqualTo(40_000);
     }
 
+    @Test
+    void aCacheThatBeganWhileMemoryWasShortGrowsLater() {
+        ByteBudget budget = new ByteBudget(1 << 20);
+        ByteBudget.Share neighbour = budget.share();
+        neighbour.force(1 << 20);
+        ItemCache late = new ItemCache(65_536, 1 << 20, 64, SALT, budget.share());
+        IntStream.range(0, 100).forEach(i -> late.note(TransportTestBase.item(i)));
+        late.setKnown(late.find(TransportTestBase.item(99)), 3);
+
+        neighbour.close();
+        IntStream.range(100, 1_000).forEach(i -> late.note(TransportTestBase.item(i)));
+
+        assertThat(IntStream.range(96, 1_000)).allMatch(i -> late.find(TransportTestBase.item(i)) != ItemCache.ABSENT);
+        assertThat(late.isKnown(late.find(TransportTestBase.item(99)), 3)).isTrue();
+    }
+
+    @Test
+    void aQuietCacheGivesBackWhatAnotherIsShortOf() {
+        ByteBudget budget = new ByteBudget(40_000);
+        ByteBudget.Share neighbour = budget.share();
+        ItemCache quiet = new ItemCache(16, 1 << 20, 64, SALT, budget.share());
+        Hash id = TransportTestBase.item(1);
+        quiet.store(id, Frames.item(Topic.BLOCKS, id, new byte[39_000]));
+
+        quiet.trim();
+        assertThat(quiet.frame(id)).as("peers may be asking for it").isNotNull();
+        quiet.trim();
+        assertThat(neighbour.allowance()).isEqualTo(40_000);
+    }
+
     private void store(int number, int size) {
         Hash id = TransportTestBase.item(number);
         cache.store(id, Frames.item(Topic.TRANSACTIONS, id, new byte[size]));

@@ -105,6 +105,35 @@ class LedgerIsolationTest extends SharedPortTestBase {
         await("the message", () -> modestPeer.numbers().size() == 1);
     }
 
+    @Test
+    void aPeerThatOpensNewChannelsInsteadOfWaitingForCreditIsBanned() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        TestNode node = start(
+                1,
+                timed(t -> t.withRetry(hour, hour, hour)).limits(TransportLimits.DEFAULT.withInboundRates(1 << 10, 1)));
+        Wire.Address nowhere = Wire.Address.getDefaultInstance();
+        for (int i = 0; i < 9; i++) { // one short of a ban
+            node.network().penalize(idOf(2), "nonsense");
+        }
+        for (int tries = 0; !rejected(node, true, DisconnectReason.BANNED); tries++) {
+            assertThat(tries).as("points fade, but not that fast").isLessThan(8);
+            RawPeer peer = connect(node).link().offer(CHAIN, key(2));
+            if (peer.expectAny(FrameType.ACCEPT, FrameType.CLOSE).type() == FrameType.ACCEPT) {
+                peer.send(
+                        FrameType.CONFIRM,
+                        Wire.Confirm.newBuilder()
+                                .setChannel(peer.channel())
+                                .setListen(nowhere)
+                                .build());
+                for (int i = 0; i < 20; i++) {
+                    peer.send(Frames.direct(MessageKind.SYNC_RESPONSE, new byte[60_000]));
+                }
+                peer.send(Frames.close(peer.channel(), DisconnectReason.OTHER, ""));
+            }
+            peer.roundTrip();
+        }
+    }
+
     private static void assertCarries(TestNode from, TestNode to) {
         from.network().send(to.id(), MessageKind.SYNC_RESPONSE, new byte[] {7});
         await("a message in the calm ledger", () -> to.numbers().equals(List.of(7)));

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLServerSocket;
@@ -92,6 +96,44 @@ class LedgerPrivacyTest extends SharedPortTestBase {
         peerOf(secret, PARTNER);
         assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
         assertThat(secret.listener().connected()).containsExactly(idOf(PARTNER));
+    }
+
+    /** One forged proof is offered to two ledgers. The second must not behave differently for the first being here. */
+    @Test
+    void aCheckInOneLedgerChangesNoAnswerOfAnother() throws Exception {
+        assertThat(isAnsweredAfterForgeryFor(SECRET, 11)).isEqualTo(isAnsweredAfterForgeryFor(ABSENT, 12));
+    }
+
+    private boolean isAnsweredAfterForgeryFor(int ledger, int witness) throws Exception {
+        Bytes forged = Bytes.wrap(Arrays.copyOf(idOf(PARTNER).key().encoded().toArray(), LinkProofs.SIZE));
+        join(port, witness, 1);
+        RawPeer spy = connect(common).link();
+        ByteBuf atOnce = Unpooled.buffer();
+        for (Hash chain : List.of(item(ledger), item(COMMON))) {
+            Wire.Offer.Builder offer = spy.offerOf(chain, key(SPY));
+            append(
+                    atOnce,
+                    Frames.control(
+                            FrameType.OFFER,
+                            offer.setProof(spy.masked(forged, chain)).build()));
+        }
+        append(atOnce, Frames.close(spy.channel(), DisconnectReason.OTHER, ""));
+        append(
+                atOnce,
+                Frames.control(
+                        FrameType.OFFER, spy.offerOf(item(COMMON), key(SPY)).build()));
+        int asked = spy.channel();
+        append(
+                atOnce,
+                Frames.control(
+                        FrameType.OFFER,
+                        spy.offerOf(item(witness), key(witness)).build()));
+        spy.sendBytes(ByteBufUtil.getBytes(atOnce));
+        return Wire.Accept.parseFrom(spy.expect(FrameType.ACCEPT).body()).getChannel() == asked;
+    }
+
+    private static void append(ByteBuf out, OutFrame frame) {
+        out.writeInt(frame.size()).writeByte(frame.type().code()).writeBytes(frame.head());
     }
 
     @Test

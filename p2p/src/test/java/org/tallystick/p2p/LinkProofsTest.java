@@ -44,15 +44,18 @@ class LinkProofsTest {
     void aProofIsCheckedOnceForAllLedgers() {
         assertThat(receiver.beginCheck(item(1), proof)).isTrue();
         assertThat(receiver.beginCheck(item(2), proof)).isFalse();
-        receiver.endCheck(item(1), proof, true);
+        receiver.endCheck(proof, true);
         assertThat(receiver.isProven(idOf(5))).isTrue();
+        assertThat(receiver.beginCheck(item(2), Bytes.EMPTY))
+                .as("the ledger that waited can check another key")
+                .isTrue();
     }
 
     @Test
     void aFalseProofEndsTheChecksForItsLedgerOnly() {
         Bytes noise = Bytes.wrap(new byte[LinkProofs.SIZE]);
         assertThat(receiver.beginCheck(item(1), noise)).isTrue();
-        receiver.endCheck(item(1), noise, false);
+        receiver.endCheck(noise, false);
         assertThat(receiver.isProven(LinkProofs.nodeOf(noise))).isFalse();
         assertThat(receiver.beginCheck(item(1), proof)).isFalse();
         assertThat(receiver.beginCheck(item(2), proof)).isTrue();

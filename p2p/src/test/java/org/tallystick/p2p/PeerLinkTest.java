@@ -33,7 +33,7 @@ class PeerLinkTest {
     @Test
     void whatAPeerSendsWhileItsReadyWaitsForTlsIsNeitherReadWithoutBoundNorHeldAgainstIt() {
         PublicKey port = TransportTestBase.key(1).publicKey();
-        connection.greeted(new LinkProofs(port, Hash.ZERO, port, Hash.ZERO));
+        connection.greeted(new LinkProofs(port, Hash.ZERO, port, Hash.ZERO), false);
         channel.writeInbound(bytesOf(Frames.control(FrameType.READY, Wire.Ready.getDefaultInstance())));
         int sent = 0;
         while (channel.config().isAutoRead()) {

@@ -122,7 +122,11 @@ final class RawPeer implements AutoCloseable {
 
     /** Greets, and waits until the link is up, whichever side has the say. */
     RawPeer link() throws Exception {
-        send(FrameType.HELLO, hello().build());
+        return link(hello());
+    }
+
+    RawPeer link(Wire.Hello.Builder hello) throws Exception {
+        send(FrameType.HELLO, hello.build());
         Wire.Hello theirs = Wire.Hello.parseFrom(expect(FrameType.HELLO).body());
         Hash nonce = Hash.of(theirs.getNonce().toByteArray());
         proofs = new LinkProofs(ownPort, Hash.ZERO, otherPort(), nonce);

@@ -28,12 +28,14 @@ class ResumptionTest extends TransportTestBase {
     void aClientCannotComeBackWithASessionTicketAlone() throws Exception {
         TestNode node = start(1, transport());
         try (RawPeer peer = RawPeer.connect(addressOf(node), other, socket -> {})) {
+            peer.send(FrameType.HELLO, RawPeer.hello().build());
             peer.expect(FrameType.HELLO); // the ticket came before it
         }
         forgetKey();
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> {
                         try (RawPeer peer = RawPeer.connect(addressOf(node), other, socket -> {})) {
+                            peer.send(FrameType.HELLO, RawPeer.hello().build());
                             peer.expect(FrameType.HELLO);
                         }
                     })

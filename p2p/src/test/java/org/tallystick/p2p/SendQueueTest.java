@@ -92,7 +92,7 @@ class SendQueueTest {
     @Test
     void theSharedRoomKeepsAQuarterForUrgentFrames() {
         shared.force(700_000);
-        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.DROPPED);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 200_000))).isEqualTo(SendQueue.Offer.QUEUED);
         shared.force(100_000);
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 90_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);

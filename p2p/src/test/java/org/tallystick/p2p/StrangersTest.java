@@ -143,6 +143,7 @@ class StrangersTest extends TransportTestBase {
         // In TLS 1.3 a client may believe that all is well until it reads.
         assertThatThrownBy(() -> {
                     try (RawPeer peer = RawPeer.connect(addressOf(node), context, socket -> {})) {
+                        peer.send(FrameType.HELLO, RawPeer.hello().build());
                         peer.expect(FrameType.HELLO);
                     }
                 })

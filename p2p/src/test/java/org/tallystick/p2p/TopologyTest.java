@@ -125,6 +125,21 @@ class TopologyTest extends TransportTestBase {
     }
 
     @Test
+    void aLateReadyThroughAThirdPartyDoesNotReplaceADirectLink() throws Exception {
+        TestNode node = start(1, timed(t -> t.withKeepAlive(Duration.ofHours(1), Duration.ofHours(2))));
+        PrivateKey smaller = portKey(node, -1);
+        Wire.Address.Builder own = Wire.Address.newBuilder()
+                .setHost("127.0.0.1")
+                .setPort(addressOf(node).getPort());
+        RawPeer direct = closing(RawPeer.connect(addressOf(node), smaller))
+                .link(RawPeer.hello().setDialled(own));
+        direct.offer(CHAIN, key(2)).confirm(Wire.Address.getDefaultInstance());
+        RawPeer relayed = closing(RawPeer.connect(addressOf(node), smaller)).link();
+        assertThat(relayed.readGoodbye()).isEqualTo(DisconnectReason.DUPLICATE);
+        assertThat(direct.roundTrip()).doesNotContain(FrameType.GOODBYE);
+    }
+
+    @Test
     void consensusMessagesReachANodeThatIsNotConnectedThroughACommonPeer() {
         TestNode[] line = line();
         assertThat(line[0].network().send(line[2].id(), MessageKind.CONSENSUS, new byte[] {9}))

@@ -1,0 +1,118 @@
+package org.tallystick.p2p;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * A ledger's shares of the port's memory for frames, and the choice of the channel that ends when they have no room.
+ *
+ * <p>A share bounds what one ledger takes, but a node that is a member of many can fill all their shares and leave nothing. So the
+ * node that holds most on the whole port gives way first, if it holds more than the ledger that is short. I/O thread only, except
+ * for {@link #onNoRoomFor}.
+ */
+final class LedgerMemory {
+    /** Frames may be dropped in great numbers, and each search looks at all channels of the port. */
+    private static final Duration SEARCH_INTERVAL = Duration.ofMillis(100);
+
+    private final IoThread io;
+    private final Collection<PeerLink> links;
+    private final Collection<PeerChannel> channels;
+    private final ByteBudget.Share queues;
+    private final ByteBudget.Share unfinished;
+    private final AtomicBoolean searchedLately = new AtomicBoolean();
+
+    /** {@code channels} has those of the ledger, as they come and go. */
+    LedgerMemory(PortParts port, IoThread io, Collection<PeerChannel> channels) {
+        this.io = io;
+        this.links = port.links();
+        this.channels = channels;
+        this.queues = port.budgets().queues().share();
+        this.unfinished = port.budgets().unfinished().share();
+    }
+
+    ByteBudget.Share queues() {
+        return queues;
+    }
+
+    /** A frame for a channel was dropped, as the share had no room. Makes room for the next. For any thread. */
+    void onNoRoomFor(OutFrame frame, PeerChannel to) {
+        int bytes = frame.cost();
+        if (frame.type().lane() == SendPriority.URGENT) {
+            io.execute(() -> makeRoomForUrgent(bytes));
+        } else if (searchedLately.compareAndSet(false, true)) {
+            io.execute(() -> {
+                io.schedule(SEARCH_INTERVAL, () -> searchedLately.set(false));
+                makeRoomForOther(bytes, to);
+            });
+        }
+    }
+
+    private void makeRoomForUrgent(int bytes) {
+        if (!queues.hasRoom(bytes)) { // else a peer has been shed for it already
+            ofLargerNode(PeerChannel::queuedBytes, bytes)
+                    .or(() -> largest(channels, PeerChannel::queuedBytes))
+                    .ifPresent(LedgerMemory::shedSlow);
+        }
+    }
+
+    /** Such a frame is not worth a channel of its own receiver, which may only be catching up in many ledgers. */
+    private void makeRoomForOther(int bytes, PeerChannel to) {
+        while (!queues.hasRoomLeavingReserve(bytes)) {
+            Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
+                    .filter(channel -> !channel.peer().equals(to.peer()));
+            if (yielding.isEmpty()) {
+                return;
+            }
+            shedSlow(yielding.get());
+        }
+    }
+
+    private static void shedSlow(PeerChannel channel) {
+        channel.end(DisconnectReason.TOO_SLOW, "it reads too slowly, and memory is short");
+    }
+
+    /** The unfinished frames of a channel have grown or shrunk. Above the ledger's share, ends a channel. */
+    void onUnfinished(int change) {
+        boolean fits = change < 0 || unfinished.hasRoom(change);
+        unfinished.force(change);
+        if (!fits) {
+            ofLargerNode(PeerChannel::unfinishedBytes, 0)
+                    .or(() -> largest(channels, PeerChannel::unfinishedBytes))
+                    .ifPresent(most -> most.end(
+                            DisconnectReason.OVERLOAD, "too many bytes of unfinished messages from all peers"));
+        }
+    }
+
+    /** The largest channel of the node that holds most on the port, if that is more than this ledger holds and wants. */
+    private Optional<PeerChannel> ofLargerNode(ToLongFunction<PeerChannel> held, int wanted) {
+        Collection<List<PeerChannel>> ofEachNode = links.stream()
+                .flatMap(link -> link.channels().all().stream())
+                .filter(PeerChannel::isUp)
+                .collect(Collectors.groupingBy(PeerChannel::peer))
+                .values();
+        return ofEachNode.stream()
+                .max(Comparator.comparingLong(ofNode -> total(ofNode, held)))
+                .filter(ofNode -> total(ofNode, held) > total(channels, held) + wanted)
+                .flatMap(ofNode -> largest(ofNode, held));
+    }
+
+    private static long total(Collection<PeerChannel> some, ToLongFunction<PeerChannel> held) {
+        return some.stream().mapToLong(held).sum();
+    }
+
+    private static Optional<PeerChannel> largest(Collection<PeerChannel> some, ToLongFunction<PeerChannel> held) {
+        return some.stream().filter(channel -> held.applyAsLong(channel) > 0).max(Comparator.comparingLong(held));
+    }
+
+    /** Gives the shares back. Idempotent. */
+    void close() {
+        queues.close();
+        unfinished.close();
+    }
+}
