@@ -193,7 +193,8 @@ public final class SqlProjection implements Projection {
      * Otherwise the projection creates them once it runs. Also adds the triggers of {@link #erasing} to the tables that exist.
      * Blocks while the database works; may be repeated.
      *
-     * @param contracts the host's own, each version, in any order; the built-in ones are included
+     * @param contracts the host's own, each version, in any order; the built-in ones are included, except
+     *     {@code bridge}, {@code fees} and {@code staking}, which few ledgers have: add those that the genesis lists
      * @throws LedgerException when the database fails
      */
     public void createTables(Collection<? extends Contract<?>> contracts) {
