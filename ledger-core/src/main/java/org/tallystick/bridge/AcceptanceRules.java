@@ -24,6 +24,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -46,6 +47,8 @@ record AcceptanceRules(
         StateMap<SchemaKey, Long> schemas,
         StateMap<FormKey, String> forms,
         StateMap<Acceptance, Long> acceptances) {
+    private static final int SCHEMA_BYTES_A_UNIT = 2;
+    private static final long UNITS_A_PART = 20;
 
     void accept(Accept call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
@@ -82,7 +85,7 @@ record AcceptanceRules(
         Claim.Held held = onlyClaim(proof, Claim.Held.class);
         require(isSchemaOf(held, call) && held.value().isPresent(), Fault.OTHER_CLAIM);
         clients.follow(context, call.ledger(), client, proof);
-        for (RecordType event : eventsOf(held.value().orElseThrow())) {
+        for (RecordType event : eventsOf(held.value().orElseThrow(), (SystemContext) context)) {
             forms.put(context, new FormKey(emitter, BridgeContract.formOf(event)), event.name());
         }
         schemas.put(context, key, context.height());
@@ -97,9 +100,12 @@ record AcceptanceRules(
         }
     }
 
-    private static List<RecordType> eventsOf(Bytes schema) throws ContractRevert {
+    /** The source's validators choose the text, so the call pays for all that it stands for. That covers the forms too. */
+    private static List<RecordType> eventsOf(Bytes schema, SystemContext context) throws ContractRevert {
+        context.charge(schema.size() / SCHEMA_BYTES_A_UNIT);
         try {
-            return ContractSchema.parse(schema.toUtf8()).events();
+            return ContractSchema.parse(schema.toUtf8(), parts -> context.charge(UNITS_A_PART * parts))
+                    .events();
         } catch (MalformedException e) {
             throw new ContractRevert(new ProofRejected(Fault.UNREADABLE));
         }

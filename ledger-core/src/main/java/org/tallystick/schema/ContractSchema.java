@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.IndexedField;
@@ -181,7 +182,17 @@ public record ContractSchema(
 
     /** Reads {@link #toJson}. */
     public static ContractSchema parse(String json) throws MalformedException {
-        return SchemaJson.parse(json);
+        return parse(json, parts -> {});
+    }
+
+    /**
+     * The same for a text from a stranger. Types use one another, so a short text can stand for a large schema.
+     *
+     * @param work is told of further parts before they are made, and may throw to end the reading. A part is a record, a type, a
+     *     value of an enum or 64 characters of a unit, each time that it is used
+     */
+    public static ContractSchema parse(String json, IntConsumer work) throws MalformedException {
+        return SchemaJson.parse(json, work);
     }
 
     /** The label of a path in a language, or else in English. */

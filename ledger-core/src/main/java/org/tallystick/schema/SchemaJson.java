@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -23,6 +24,9 @@ import org.tallystick.schema.ContractSchema.Table;
 final class SchemaJson {
     private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
+
+    /** A unit has no bound of its own, so this many of its characters are reported as one part. */
+    private static final int UNIT_CHARACTERS_A_PART = 64;
 
     private final SortedMap<String, Object> types = new TreeMap<>();
 
@@ -106,9 +110,9 @@ final class SchemaJson {
         return object("type", type.toString());
     }
 
-    static ContractSchema parse(String json) throws MalformedException {
+    static ContractSchema parse(String json, IntConsumer work) throws MalformedException {
         Map<String, JsonNode> all = JsonText.parse(json).members();
-        Reader reader = new Reader(member(all, "types").members());
+        Reader reader = new Reader(member(all, "types").members(), work);
         SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
         for (var language : member(all, "labels").members().entrySet()) {
             SortedMap<String, String> texts = new TreeMap<>();
@@ -145,9 +149,11 @@ final class SchemaJson {
     /** Finds types by their names. */
     private static final class Reader {
         private final Map<String, JsonNode> types;
+        private final IntConsumer work;
         private int parts; // bounded, as a few types that use one another can expand exponentially
 
-        Reader(Map<String, JsonNode> types) {
+        Reader(Map<String, JsonNode> types, IntConsumer work) {
+            this.work = work;
             this.types = types;
         }
 
@@ -218,13 +224,12 @@ final class SchemaJson {
             List<RecordType.Field> fields = new ArrayList<>();
             for (JsonNode item : member(types, name.text()).list(RecordType.MAX_FIELDS)) {
                 Map<String, JsonNode> members = item.members();
+                Optional<String> unit = members.containsKey("unit")
+                        ? Optional.of(members.get("unit").text())
+                        : Optional.empty();
+                unit.ifPresent(text -> work.accept(text.length() / UNIT_CHARACTERS_A_PART));
                 fields.add(new RecordType.Field(
-                        member(members, "name").text(),
-                        type(item, depth + 1),
-                        members.containsKey("published"),
-                        members.containsKey("unit")
-                                ? Optional.of(members.get("unit").text())
-                                : Optional.empty()));
+                        member(members, "name").text(), type(item, depth + 1), members.containsKey("published"), unit));
             }
             return new RecordType(name.text(), fields);
         }
@@ -260,6 +265,7 @@ final class SchemaJson {
         }
 
         private void count(JsonNode at, int more) throws MalformedException {
+            work.accept(more);
             parts += more;
             if (parts > SchemaUnion.MAX_PARTS) {
                 throw at.error("written out in full, the types have more than " + SchemaUnion.MAX_PARTS + " parts");

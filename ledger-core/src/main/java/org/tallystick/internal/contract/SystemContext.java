@@ -19,6 +19,9 @@ public interface SystemContext extends CallContext {
     /** The validators and parameters that were decided last; those of {@link #config} unless a change is under way. */
     LedgerConfig decidedConfig();
 
+    /** Uses resource units for work that nothing else meters; ends the call at its limit. */
+    void charge(long units);
+
     /** Whether a contract is in force and has a call of a name; the empty name stands for any. */
     boolean hasCall(String contract, String call);
 

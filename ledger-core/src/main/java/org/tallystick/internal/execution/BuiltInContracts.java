@@ -6,10 +6,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Personal;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.fees.FeesContract;
@@ -112,5 +115,13 @@ public final class BuiltInContracts {
         return with(governance).stream()
                 .map(contract -> contract instanceof BridgeContract ? bridge : contract)
                 .toList();
+    }
+
+    /** The encoded call that enters an attachment, whose content is a personal record of a class, in the register. */
+    static Bytes registration(Deposit deposit, Class<?> personal) {
+        String retentionClass = personal.getAnnotation(Personal.class).value();
+        return ATTACHMENTS
+                .codec()
+                .encode(new AttachmentRecords.Register(deposit, personal.getSimpleName(), retentionClass));
     }
 }

@@ -10,14 +10,12 @@ import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Membership;
-import org.tallystick.contract.Personal;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
@@ -26,7 +24,6 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -237,13 +234,9 @@ final class ContractCallContext implements SystemContext {
 
     /** Enters an attachment of this call in the register, which checks its custody. */
     void register(Deposit deposit, Class<?> personal) throws ContractRevert {
-        Call<?> call = new AttachmentRecords.Register(
-                deposit,
-                personal.getSimpleName(),
-                personal.getAnnotation(Personal.class).value());
         ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
         register.isMadeForAttachment = true;
-        register.run(BuiltInContracts.ATTACHMENTS.codec().encode(call));
+        register.run(BuiltInContracts.registration(deposit, personal));
     }
 
     @Override
@@ -264,6 +257,11 @@ final class ContractCallContext implements SystemContext {
         } catch (ContractRevert e) {
             throw e.from(contract);
         }
+    }
+
+    @Override
+    public void charge(long units) {
+        meter.use(units);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class ResourceMeter {
         usedByGroup += units;
     }
 
-    private void use(long units) {
+    void use(long units) {
         used = exhausted() ? used : used + units;
         if (used > limit) {
             throw new Exhausted();
