@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Outcome;
 import org.tallystick.schema.SchemaDecoder;
@@ -21,6 +22,10 @@ record DeliveryOutcome(Kind kind, String problem) {
             "bridge ClientFrozen",
             "bridge ProofRejected",
             "members StateQuotaExceeded");
+
+    /** The one fault of a proof that is its event's own: the target's record has changed a value, or cannot hold it. */
+    private static final Outcome.Reverted OTHER_CLAIM =
+            new BridgeContract().codec().reverted(new BridgeContract.ProofRejected(BridgeContract.Fault.OTHER_CLAIM));
 
     enum Kind {
         DELIVERED,
@@ -61,7 +66,7 @@ record DeliveryOutcome(Kind kind, String problem) {
         if (code.equals("bridge AlreadyAccepted")) {
             return of(Kind.REDUNDANT);
         }
-        Kind kind = COMMON_REVERTS.contains(code) ? Kind.BLOCKED : Kind.REFUSED;
+        Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REFUSED;
         SchemaDecoder decoder = schemas.get(reverted.contract().name());
         try {
             return new DeliveryOutcome(

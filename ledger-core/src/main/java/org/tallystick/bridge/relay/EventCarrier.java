@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.Retention;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Acceptance;
 import org.tallystick.bridge.BridgeContract.Bookmark;
@@ -43,6 +44,9 @@ final class EventCarrier {
 
     /** The most blocks of a round, and the most between two bookmarks. */
     private static final int MAX_BLOCKS = 1_000;
+
+    /** The most blocks between two bookmarks if the source's node prunes, so that a restart finds the next block there. */
+    private static final long MAX_BLOCKS_WHILE_PRUNING = Retention.MIN_BLOCKS / 2;
 
     /** The genesis block has no events. */
     private static final Position START = new Position(0, Hash.ZERO);
@@ -87,7 +91,7 @@ final class EventCarrier {
             events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
             deliverAll(source, routes, events);
             position = reached;
-            save(events.size() > retried);
+            save(events.size() > retried, source.ledger().chain().firstKept() > 1);
         } finally {
             report(head);
         }
@@ -226,11 +230,12 @@ final class EventCarrier {
     }
 
     /** Blocks without events are cheap to read again, so they get a bookmark only now and then. */
-    private void save(boolean hasHandledEvents) {
+    private void save(boolean hasHandledEvents, boolean sourcePrunes) {
+        long interval = sourcePrunes ? MAX_BLOCKS_WHILE_PRUNING : MAX_BLOCKS;
         Bookmark bookmark = new Bookmark(position.height(), position.block(), parked.all());
         if (hasHandledEvents
                 || !bookmark.parked().equals(saved.map(Bookmark::parked).orElse(List.of()))
-                || position.height() >= saved.map(Bookmark::height).orElse(0L) + MAX_BLOCKS) {
+                || position.height() >= saved.map(Bookmark::height).orElse(0L) + interval) {
             target.call(new BridgeContract.SetBookmark(routesId, bookmark));
             saved = Optional.of(bookmark);
         }

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Proven;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -132,6 +136,36 @@ class EventRelayTest {
 
         awaitLetter(-1);
         until(() -> restarted.warnings().isEmpty());
+    }
+
+    /** Its copy of the event's record changes a value, so a negative letter never equals the proven one. */
+    public static final class TidyInbox extends RecordContract {
+        public record Sent(Hash destination, long number) implements Event {
+            public Sent {
+                number = Math.max(0, number);
+            }
+        }
+
+        public record Receive(Proven<Sent> letter) implements Call<Void> {}
+
+        public TidyInbox() {
+            super("inbox", 1);
+            act(Receive.class, (call, context) -> context.accept(call.letter(), "delft", "outbox"));
+        }
+    }
+
+    @Test
+    void anEventThatTheTargetsRecordChangesHoldsUpNoOther() {
+        try (RelayedLedger tidy = new RelayedLedger(new TidyInbox());
+                EventRelay relay = relay(1).carry("outbox", TidyInbox.Receive.class)) {
+            tidy.register(source, Duration.ZERO, MONTH);
+            source.send(tidy, -1, 1);
+
+            relay.start(tidy.ledger);
+
+            awaitRest(relay, 1);
+            until(() -> figure(relay, "parked_events") == 1);
+        }
     }
 
     @Test
