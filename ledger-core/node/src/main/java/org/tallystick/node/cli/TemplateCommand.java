@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "template", description = "Write a template for many ledgers from the members' cards.")
 final class TemplateCommand implements Local {
     private static final Pattern ROLE = Pattern.compile("([^@=]+)(?:@([^=]+))?(?:=(.*))?");
+    private static final Duration MIN_HEARTBEAT = Duration.ofSeconds(1);
+    private static final Duration MAX_HEARTBEAT = Duration.ofDays(1);
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The template.")
     private Path file;
@@ -53,6 +56,13 @@ final class TemplateCommand implements Local {
     @Option(names = "--time-zone", paramLabel = "ZONE", description = "For dates. Default: UTC.")
     private String timeZone;
 
+    @Option(
+            names = "--heartbeat",
+            paramLabel = "DURATION",
+            description =
+                    "An empty block after this idle time, such as PT12H, for ledgers that others follow. Default: none.")
+    private Duration heartbeat;
+
     @Option(names = "--jar", paramLabel = "JAR", description = "Its contracts begin with each ledger. Repeatable.")
     private List<Path> jars = new ArrayList<>();
 
@@ -72,7 +82,7 @@ final class TemplateCommand implements Local {
                 new ArrayList<>(roles.stream().map(TemplateCommand::role).toList());
         Genesis model;
         if (extend) {
-            if (timeZone != null || !jars.isEmpty() || anyAccount) {
+            if (timeZone != null || heartbeat != null || !jars.isEmpty() || anyAccount) {
                 throw Exit.USAGE.because("--extend adds members and roles; for other rules write a new template");
             }
             LedgerTemplate before = LedgerTemplate.load(file);
@@ -95,10 +105,21 @@ final class TemplateCommand implements Local {
         Genesis.Builder model = program.settings().foundingWithApplication("template", List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
         return (anyAccount ? model : model.closedNetwork())
-                .parameters(FoundingCommands.withTimeZone(timeZone == null ? "UTC" : timeZone))
+                .parameters(parameters())
                 .validator(any.validator())
                 .governance(new Governance(List.of(any.governor()), 1, 1))
                 .build();
+    }
+
+    private org.tallystick.model.Parameters parameters() {
+        var zoned = FoundingCommands.withTimeZone(timeZone == null ? "UTC" : timeZone);
+        if (heartbeat == null) {
+            return zoned;
+        } else if (heartbeat.compareTo(MIN_HEARTBEAT) < 0 || heartbeat.compareTo(MAX_HEARTBEAT) > 0) {
+            throw Exit.USAGE.because(
+                    "--heartbeat is from " + MIN_HEARTBEAT + " to " + MAX_HEARTBEAT + ", not " + heartbeat);
+        }
+        return zoned.toBuilder().heartbeat(heartbeat).build();
     }
 
     private static Member member(Tallystick program, String word) throws IOException {
