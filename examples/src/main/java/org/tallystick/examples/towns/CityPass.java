@@ -62,6 +62,9 @@ public final class CityPass extends RecordContract {
     /** The governors have not registered the ledger of the settlement. */
     public record NoNeighbour() implements Reason {}
 
+    /** The amount is zero. An account without a budget could otherwise keep the relays and three ledgers busy. */
+    public record NoAmount() implements Reason {}
+
     private final StateMap<AccountId, Amount> budgets = table("budgets", AccountId.class, Amount.class);
     private final StateMap<AccountId, Amount> tickets = table("tickets", AccountId.class, Amount.class);
     private final StateMap<AccountId, Amount> takings = table("takings", AccountId.class, Amount.class);
@@ -93,6 +96,7 @@ public final class CityPass extends RecordContract {
     }
 
     private void reserve(Reserve call, CallContext context) throws ContractRevert {
+        require(!call.amount().isZero(), new NoAmount());
         budgets.update(context, context.sender(), Amount.ZERO, left -> left.minus(call.amount()));
         context.emit(new Reserved(settlement(context), call.ticket(), call.amount()));
     }
@@ -104,6 +108,7 @@ public final class CityPass extends RecordContract {
 
     /** A proof shows the whole receipt, so this call emits nothing else and answers nothing. */
     private void payWithTicket(PayWithTicket call, CallContext context) throws ContractRevert {
+        require(!call.amount().isZero(), new NoAmount());
         pay(tickets, call.shop(), call.amount(), context);
         context.emit(new Spent(settlement(context), call.amount()));
     }

@@ -10,6 +10,7 @@ final class TownLabels {
             Reserve = Move {amount} to the ticket {ticket}.
             Reserved = The ticket {ticket} is worth {amount} in the neighbouring town.
             Spent = A guest has paid {amount}.
+            NoAmount = The amount must be more than zero.
             NoNeighbour = This town settles with no other.
             budgetOf = what is left on a pass
             takingsOf = what a shop has earned
@@ -24,6 +25,7 @@ final class TownLabels {
             Reserve = Zet {amount} over op het kaartje {ticket}.
             Reserved = Het kaartje {ticket} is in de buurgemeente {amount} waard.
             Spent = Een gast heeft {amount} betaald.
+            NoAmount = Het bedrag moet meer dan nul zijn.
             NoNeighbour = Deze gemeente verrekent met geen andere.
             amount = bedrag
             budgetOf = wat er nog op een pas staat

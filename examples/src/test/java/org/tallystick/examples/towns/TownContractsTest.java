@@ -31,6 +31,18 @@ class TownContractsTest {
     }
 
     @Test
+    void anAccountWithoutABudgetSendsNothingToTheOtherLedgers() throws ContractRevert {
+        ContractBench bench = new ContractBench(new CityPass());
+        AccountId stranger = bench.account("stranger");
+        ForeignLedger.of(bench, stranger, "settlement", new Settlement());
+
+        assertThatThrownBy(() -> bench.call(stranger, new CityPass.Reserve(stranger, Amount.ZERO)))
+                .hasMessageContaining("NoAmount");
+        assertThatThrownBy(() -> bench.call(stranger, new CityPass.PayWithTicket(stranger, Amount.ZERO)))
+                .hasMessageContaining("NoAmount");
+    }
+
+    @Test
     void noTownClaimsMoreThanTheOtherHasGuaranteedAndNoThirdTakesPart() throws ContractRevert {
         ContractBench bench = new ContractBench(new Settlement());
         AccountId relay = bench.account("relay");
