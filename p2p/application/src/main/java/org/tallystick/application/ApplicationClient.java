@@ -90,7 +90,7 @@ public final class ApplicationClient {
 
     /**
      * Makes a call in a transaction of the key's own account, and returns when that is final. Two clients of one key must not do
-     * this at the same time.
+     * this at the same time. On a ledger with fees the account pays, at most the default limit of the genesis for each call.
      *
      * @return the call's answer as plain JSON: a map, list, text, number or boolean; empty if it has none
      * @throws OperationRejectedException also for a revert, with its code and fields

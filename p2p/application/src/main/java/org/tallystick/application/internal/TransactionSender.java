@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
@@ -17,6 +18,8 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Transaction;
@@ -24,6 +27,14 @@ import org.tallystick.model.TransactionSignature;
 
 /** Sends the transactions of one key through a gateway, each in a lane that is free. Safe for use by several threads; blocks. */
 public final class TransactionSender {
+    private static final String FEE_TOO_LOW = "FEE_TOO_LOW";
+
+    private record GenesisBytes(Bytes encoded) {}
+
+    private record PricedCall(AccountId sender, String contract, Bytes call) {}
+
+    private record CallPrice(Optional<Fee.Quote> quote) {}
+
     private record NextInLane(long sequence, Instant validUntil, long resourceLimit) {}
 
     private record SignedBody(Bytes body, List<TransactionSignature> signatures) {}
@@ -40,6 +51,7 @@ public final class TransactionSender {
     private final AccountId account;
     private final Deque<Integer> freeLanes = new ConcurrentLinkedDeque<>();
     private final AtomicInteger lanes = new AtomicInteger();
+    private volatile Optional<Fee> feeBound = Optional.empty(); // present once the ledger is known to have fees
 
     /** The sender must sign in with the same key. */
     public TransactionSender(OperationSender sender, Hash chainId, Signer key) {
@@ -49,24 +61,38 @@ public final class TransactionSender {
         this.account = AccountCodec.idOf(key.publicKey());
     }
 
-    /** Signs a call once, and sends it until it is final. A lane whose transaction has an unknown fate is not used again. */
+    /**
+     * Signs a call, and sends it until it is final. A lane whose transaction has an unknown fate is not used again.
+     *
+     * <p>The first rejection for lack of a fee shows that the ledger has fees. That call is signed again for the same place in its
+     * lane, so at most one of the two becomes final.
+     */
     public Optional<Object> send(ContractCodec codec, Call<?> call) {
         int lane = Objects.requireNonNullElseGet(freeLanes.pollFirst(), lanes::getAndIncrement);
-        SignedBody signed;
-        try {
-            signed = sign(lane, codec, call);
-        } catch (RuntimeException neverSent) {
-            freeLanes.addFirst(lane);
-            throw neverSent;
-        }
+        boolean isUnderWay = false;
         Fate fate;
         try {
-            fate = read(Fate.class, sender.postTo("/v1/transactions", TypedJson.write(signed)));
+            Transaction.Builder draft = draft(lane, codec, call);
+            Optional<Fee> bound = feeBound;
+            SignedBody signed = sign(bound.isPresent() ? withFee(draft, bound.get()) : draft.build());
+            isUnderWay = true;
+            try {
+                fate = submit(signed);
+            } catch (OperationRejectedException rejected) {
+                if (bound.isPresent() || !FEE_TOO_LOW.equals(rejected.getMessage())) {
+                    throw rejected;
+                }
+                fate = submit(sign(withFee(draft, learnFeeBound())));
+            }
+            isUnderWay = false;
         } catch (OperationRejectedException neverAccepted) {
-            freeLanes.addFirst(lane);
+            isUnderWay = false;
             throw neverAccepted;
+        } finally {
+            if (!isUnderWay) {
+                freeLanes.addFirst(lane);
+            }
         }
-        freeLanes.addFirst(lane);
         Optional<NamedRevert> revert = fate.receipt().flatMap(Executed::revert);
         if (revert.isPresent()) {
             throw new OperationRejectedException(
@@ -77,17 +103,55 @@ public final class TransactionSender {
         return fate.receipt().flatMap(Executed::result);
     }
 
-    private SignedBody sign(int lane, ContractCodec codec, Call<?> call) {
+    private Transaction.Builder draft(int lane, ContractCodec codec, Call<?> call) {
         NextInLane next = read(NextInLane.class, sender.get("/v1/accounts/" + account + "/lanes/" + lane));
-        Transaction body = Transaction.builder(chainId, account)
+        return Transaction.builder(chainId, account)
                 .place(lane, next.sequence())
                 .validUntil(next.validUntil())
                 .call(codec.id(), codec.encode(call))
-                .resourceLimit(next.resourceLimit())
-                .build();
+                .resourceLimit(next.resourceLimit());
+    }
+
+    /** The bound follows from the genesis, which the chain id fixes. So no gateway can raise it. */
+    private Fee learnFeeBound() {
+        Genesis genesis;
+        try {
+            genesis = GenesisCodec.decode(
+                    read(GenesisBytes.class, sender.get("/v1/genesis")).encoded());
+        } catch (MalformedException e) {
+            throw new LedgerException("the gateway's genesis cannot be read: " + e.getMessage(), e);
+        }
+        if (!GenesisCodec.chainId(genesis).equals(chainId) || genesis.economy().isEmpty()) {
+            throw new LedgerException("the gateway asks for a fee, but shows no genesis with fees for " + chainId);
+        }
+        Fee bound = Fee.upTo(genesis.economy().get().defaultFeeLimit());
+        feeBound = Optional.of(bound);
+        return bound;
+    }
+
+    /** A call that is free gets no fee. */
+    private Transaction withFee(Transaction.Builder draft, Fee bound) {
+        Transaction bare = draft.build();
+        String question =
+                TypedJson.write(new PricedCall(account, bare.contract().name(), bare.call()));
+        Optional<Fee.Quote> quote =
+                read(CallPrice.class, sender.postTo("/v1/quotes", question)).quote();
+        if (quote.isEmpty()) {
+            return bare;
+        }
+        Fee.Quote sized = quote.get().forSigners(1, 0, bare.resourceLimit());
+        Fee fee = sized.offer(bound).orElseThrow(() -> new OperationRejectedException(FEE_TOO_LOW));
+        return draft.resourceLimit(sized.resourceLimit()).fee(fee).build();
+    }
+
+    private SignedBody sign(Transaction body) {
         return new SignedBody(
                 TransactionCodec.encodeBody(body),
                 TransactionCodec.sign(body, List.of(key)).witnesses());
+    }
+
+    private Fate submit(SignedBody signed) {
+        return read(Fate.class, sender.postTo("/v1/transactions", TypedJson.write(signed)));
     }
 
     private static <T> T read(Class<T> type, String json) {

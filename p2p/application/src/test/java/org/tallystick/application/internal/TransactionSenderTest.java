@@ -4,13 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.DossierContract;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
@@ -69,6 +80,29 @@ class TransactionSenderTest {
         assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerException.class);
 
         assertThat(nextLane()).isEqualTo("1");
+    }
+
+    @Test
+    void aGatewayCannotRaiseTheFeeLimitByAQuoteOrAnotherGenesis() {
+        String unpaid = "{'reason':'FEE_TOO_LOW','detail':''}";
+        String dear = "{'quote':{'basePrice':'1000000','resourceLimit':'9','sizeUnits':'900','signatureUnits':'1'}}";
+        Genesis genesis = Genesis.builder("open", "bft", Instant.EPOCH)
+                .validator(Identity.of(
+                                PrivateKey.generate(new SecureRandom()),
+                                Optional.of(PrivateKey.generate(new SecureRandom())))
+                        .validator("assen"))
+                .economy(Economy.of("TLY", Map.of(new AccountId(Hash.ZERO), Amount.of(1))))
+                .build();
+        String encoded = "{'encoded':'" + GenesisCodec.encode(genesis).toHex() + "'}";
+        gateway.then(200, NEXT).then(422, unpaid).then(200, encoded);
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessageContaining("shows no genesis with fees");
+
+        gateway.received.clear();
+        gateway.then(200, NEXT).then(422, unpaid).then(200, encoded).then(200, dear);
+        var ofThatLedger = new TransactionSender(
+                gateway.sender(Clock.systemUTC()), GenesisCodec.chainId(genesis), ScriptedGateway.KEY);
+        assertThatThrownBy(() -> ofThatLedger.send(CODEC, CALL)).hasMessage("FEE_TOO_LOW");
+        assertThat(gateway.received).extracting(ScriptedGateway.Received::path).endsWith("/v1/quotes");
     }
 
     @Test
