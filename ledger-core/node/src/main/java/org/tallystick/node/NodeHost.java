@@ -3,6 +3,7 @@ package org.tallystick.node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -225,7 +226,7 @@ public final class NodeHost implements AutoCloseable {
     /**
      * Adds the ledger of a genesis, and opens it. May be repeated. It is refused if this host has had that ledger, or another
      * pod has; so all pods must run. If the directory of a stopped node of that ledger is in the tenant's place, it becomes the
-     * tenant as it is. A tenant that was added stays, also if it does not open.
+     * tenant; its file of settings gets those of {@code own} that it lacks. A tenant that was added stays, also if it does not open.
      *
      * @param own the tenant's settings by their keys, such as {@code peers}, {@code gateway.readers} and {@code quota-mb}
      * @return the chain id
@@ -234,8 +235,11 @@ public final class NodeHost implements AutoCloseable {
         return admission.add(name, genesis, own, draft -> {});
     }
 
-    /** The same with a store from a backup. */
+    /** The same with a store from a backup. It is refused if the tenant's directory exists; {@link #restore} is for that. */
     public Hash add(String name, Genesis genesis, Map<String, String> own, Path backup) {
+        if (Files.exists(tenants.files().of(name))) {
+            throw new LedgerException(name + " has a directory here already, and the backup was not read; use restore");
+        }
         return admission.add(name, genesis, own, draft -> TenantFiles.prepareRestore(draft, backup, genesis));
     }
 
@@ -286,16 +290,28 @@ public final class NodeHost implements AutoCloseable {
         return tenants.settingsOf(name).ownValues();
     }
 
-    /** Replaces a tenant's own settings, and reopens it with them. */
+    /** Replaces a tenant's own settings, and reopens it with them. One that was open keeps its settings if the new ones are wrong. */
     public void configure(String name, Map<String, String> own) {
         admission.check(name, own);
         tenants.change(name, slot -> {
             recordOf(name);
-            SettingsFile.write(tenants.files().of(name), own);
-            slot.close();
-            tenants.reporting(slot, tenants::settle);
+            Optional<Map<String, String>> working = slot.open().map(open -> configuration(name));
+            try {
+                reopenWith(slot, own);
+            } catch (SettingException wrong) {
+                if (working.isPresent()) {
+                    reopenWith(slot, working.get());
+                }
+                throw wrong;
+            }
             slot.retryNow(); // a move may have waited for a declared loss
         });
+    }
+
+    private void reopenWith(TenantSlot slot, Map<String, String> own) throws IOException {
+        SettingsFile.write(tenants.files().of(slot.name), own);
+        slot.close();
+        tenants.reporting(slot, tenants::settle);
     }
 
     /** Closes a tenant, and keeps it closed across restarts and moves. Its files stay. */
@@ -310,11 +326,12 @@ public final class NodeHost implements AutoCloseable {
 
     /**
      * Replaces a tenant's blocks and state by a backup of {@code ledger.operations().backup}, and reopens it. A backup that cannot
-     * be used changes nothing. Attachments stay, and so do the votes unless the genesis has one validator.
+     * be used changes nothing. Attachments stay, and so do the votes unless the ledger has always had one validator.
      */
     public void restore(String name, Path backup) {
         tenants.change(name, slot -> {
             recordHere(name);
+            tenants.noteValidators(slot);
             try (NodeSettings tenant = settings.ofTenant(name)) {
                 TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
             }

@@ -312,8 +312,13 @@ public final class NodeSettings implements AutoCloseable {
         AccountClient client = read(
                 Setting.ACCOUNT_ID,
                 id -> id.isEmpty() ? ledger.account(key) : ledger.account(AccountId.fromHex(id), List.of(key)));
+        return feeLimit().map(client::withFeeLimit).orElse(client);
+    }
+
+    private Optional<Amount> feeLimit() {
         return read(
-                Setting.FEE_LIMIT, max -> max.isEmpty() ? client : client.withFeeLimit(Amount.of(Long.parseLong(max))));
+                Setting.FEE_LIMIT,
+                max -> max.isEmpty() ? Optional.empty() : Optional.of(Amount.of(Long.parseLong(max))));
     }
 
     /** The store, not yet opened. */
@@ -427,6 +432,7 @@ public final class NodeSettings implements AutoCloseable {
             node.checkpoint(checkpoint());
         }
         each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
+        feeLimit(); // a wrong value would otherwise show only at the first call
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);
         }

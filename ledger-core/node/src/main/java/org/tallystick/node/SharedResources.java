@@ -11,6 +11,7 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerHost;
 import org.tallystick.contract.Contract;
 import org.tallystick.gateway.HttpPort;
+import org.tallystick.model.Hash;
 import org.tallystick.node.internal.tenant.FirstRoles;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.projection.SqlProjection;
@@ -108,8 +109,8 @@ final class SharedResources implements AutoCloseable {
     }
 
     /** Drops what a closed tenant has in the host's database. */
-    void dropSchema(String name) {
-        database.ifPresent(shared -> shared.tenant(name).dropSchema());
+    void dropSchema(String name, Hash chain) {
+        database.ifPresent(shared -> shared.tenant(name).dropSchema(chain));
     }
 
     @Override

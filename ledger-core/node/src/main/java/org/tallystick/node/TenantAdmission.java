@@ -96,10 +96,7 @@ record TenantAdmission(
                     .filter(known -> known.chain().equals(chain) && known.stage() == Stage.HERE)
                     .isPresent();
             if (!isRepeated) {
-                admit(wanted, genesis, declaredLosses, draft -> {
-                    SettingsFile.write(draft, settings);
-                    further.writeTo(draft);
-                });
+                admit(wanted, genesis, settings, declaredLosses, further);
             }
             tenants.reporting(slot, tenants::settle);
         });
@@ -114,7 +111,12 @@ record TenantAdmission(
         }
     }
 
-    private void admit(TenantRecord wanted, Genesis genesis, Set<String> declaredLosses, Contents contents)
+    private void admit(
+            TenantRecord wanted,
+            Genesis genesis,
+            Map<String, String> settings,
+            Set<String> declaredLosses,
+            Contents further)
             throws IOException {
         Optional<String> obstacle = tenants.register().obstacleTo(wanted);
         if (obstacle.isPresent()) {
@@ -126,10 +128,12 @@ record TenantAdmission(
         try {
             if (isAdopted(wanted, genesis)) {
                 tenants.files().discardDraft(wanted);
+                addMissing(wanted.name(), settings);
             } else {
                 Path draft = tenants.files().newDraft(wanted);
                 GenesisFile.save(draft.resolve(Setting.GENESIS.preset()), genesis);
-                contents.writeTo(draft);
+                SettingsFile.write(draft, settings);
+                further.writeTo(draft);
             }
             generation = moves.claim(wanted, declaredLosses, pods.get());
         } catch (IOException | RuntimeException e) {
@@ -137,6 +141,15 @@ record TenantAdmission(
             throw e;
         }
         tenants.admit(wanted.in(Stage.HERE, generation, wanted.holder()));
+    }
+
+    private void addMissing(String name, Map<String, String> settings) throws IOException {
+        Map<String, String> present = tenants.settingsOf(name).ownValues();
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(present);
+        if (all.size() > present.size()) { // else the file keeps its comments
+            SettingsFile.write(tenants.files().of(name), all);
+        }
     }
 
     /** Whether the operator has put the directory of a stopped node of this ledger in the tenant's place. */

@@ -94,7 +94,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
     /** Goes on with a tenant that is leaving, until the receiver has it or has refused it. May be repeated. */
     void handOver(TenantSlot slot, TenantRecord leaving) throws IOException {
         tenants.settle(slot); // closes it
-        String lossCode = leaving.holder().lossCode(leaving.chain());
+        String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
             tenants.files().forgetVotes(leaving); // the receiver may have cast later ones
             takeBack(slot, leaving);

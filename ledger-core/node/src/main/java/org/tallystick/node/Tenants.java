@@ -93,7 +93,23 @@ final class Tenants {
     /** Whether {@link #settle}, or a hand-over, has nothing to do. */
     boolean isSettled(TenantRecord tenant) {
         TenantSlot slot = slot(tenant.name());
-        return tenant.stage() == Stage.HERE && (tenant.suspended() ? slot.open().isEmpty() : slot.isSound());
+        return tenant.stage() == Stage.HERE
+                && (tenant.suspended() ? slot.open().isEmpty() : slot.isSound() && !hasUnnotedValidators(slot));
+    }
+
+    private boolean hasUnnotedValidators(TenantSlot slot) {
+        return slot.open()
+                .map(TenantSlot.Open::ledger)
+                .filter(ledger -> ledger.config().validators().size() > 1)
+                .filter(ledger -> TenantFiles.wasAlwaysAlone(files.of(slot.name), ledger.genesis()))
+                .isPresent();
+    }
+
+    /** A restore must know of other validators also when the store can no longer be read. The caller holds the lock. */
+    void noteValidators(TenantSlot slot) throws IOException {
+        if (hasUnnotedValidators(slot)) {
+            files.noteNotAlone(slot.name);
+        }
     }
 
     /** Does what the record asks for, short of talking to another host. The caller holds the lock. */
@@ -103,6 +119,9 @@ final class Tenants {
             return;
         }
         TenantRecord tenant = found.get();
+        if (tenant.stage() == Stage.HERE) {
+            noteValidators(slot);
+        }
         boolean shouldRun = tenant.stage() == Stage.HERE && !tenant.suspended();
         if (shouldRun && slot.isSound()) {
             return;
@@ -116,7 +135,7 @@ final class Tenants {
             register.put(tenant.in(Stage.AWAY));
         } else if (tenant.stage() == Stage.DESTROYING) {
             files.remove(tenant);
-            resources.dropSchema(tenant.name());
+            resources.dropSchema(tenant.name(), tenant.chain());
             register.put(tenant.in(Stage.DESTROYED));
         } else {
             files.complete(tenant);

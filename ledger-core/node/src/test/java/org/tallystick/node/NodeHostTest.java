@@ -88,6 +88,17 @@ class NodeHostTest {
     }
 
     @Test
+    void settingsWithWhichATenantDoesNotOpenAreTakenBack() {
+        us.host.found("venlo", template, List.of("us"), Map.of("quota-mb", "500"));
+
+        for (Map<String, String> wrong : List.of(Map.of("keep-blocks", "5"), Map.of("fee-limit", "plenty"))) {
+            assertThatThrownBy(() -> us.host.configure("venlo", wrong)).hasMessageContaining("change venlo's setting");
+            assertThat(us.host.configuration("venlo")).containsEntry("quota-mb", "500");
+            assertThat(us.host.ledger("venlo")).isPresent();
+        }
+    }
+
+    @Test
     void oneLedgerIsOneTenantAndFoundingMayBeRepeated() {
         Hash id = us.foundAlone("delft", template);
         Ledger ledger = us.running("delft");
@@ -127,6 +138,8 @@ class NodeHostTest {
         assertThatThrownBy(() -> us.host.restore("ede", junk)).hasMessageContaining("not a ledger backup");
         assertThat(us.running("ede").head().height()).isEqualTo(later);
 
+        assertThatThrownBy(() -> us.host.add("ede", us.running("ede").genesis(), Map.of(), backup))
+                .hasMessageContaining("the backup was not read");
         us.host.restore("ede", backup);
         assertThat(us.running("ede").head().height()).isEqualTo(saved);
         assertThat(us.write("ede")).isGreaterThan(saved);
@@ -175,7 +188,8 @@ class NodeHostTest {
 
         assertThat(us.host.tenants()).isEmpty();
         assertThat(us.host.warnings()).singleElement().asString().contains("lisse is no tenant");
-        us.foundAlone("lisse", template);
+        us.host.found("lisse", template, List.of("us"), Map.of("quota-mb", "500"));
         assertThat(us.running("lisse").head().height()).isEqualTo(height);
+        assertThat(us.host.configuration("lisse")).containsEntry("quota-mb", "500");
     }
 }

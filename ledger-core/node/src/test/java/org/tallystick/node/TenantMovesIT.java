@@ -27,6 +27,11 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract.Propose;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 import org.tallystick.node.LedgerTemplate.Role;
 import org.tallystick.node.NodeHost.State;
@@ -236,18 +241,67 @@ class TenantMovesIT {
     void onlyTheDeclaredLossOfItsReceiverGivesATenantBackAndThenWithoutItsVotes() throws IOException {
         found("lost", one);
         long before = one.write("lost");
-        Hash chain = one.running("lost").chainId();
         HostRef gone = new HostRef("gone", addressOf(two)); // a new host has taken its address
         one.killedWith("lost", record -> record.in(Stage.LEAVING, 1, gone));
         Path ofOldJournal = Files.createFile(one.directoryOf("lost").resolve("store/votes/marker"));
         one.start();
 
-        String remedy = "declare-loss=" + gone.lossCode(chain);
-        patiently().until(() -> one.host.tenant("lost").orElseThrow().describe().contains(remedy));
+        String code = lossCodeOf("lost");
         assertThat(state(two, "lost")).isEmpty();
-        one.host.configure("lost", Map.of("declare-loss", gone.lossCode(chain)));
+        one.host.configure("lost", Map.of("declare-loss", code));
 
         assertThat(one.write("lost")).isGreaterThan(before);
         assertThat(ofOldJournal).doesNotExist();
+    }
+
+    private static String lossCodeOf(String name) {
+        String remedy = "declare-loss=";
+        String problem =
+                patiently().until(() -> one.host.tenant(name).orElseThrow().describe(), text -> text.contains(remedy));
+        return problem.substring(problem.indexOf(remedy) + remedy.length());
+    }
+
+    @Test
+    void aDeclaredLossThatStaysInTheSettingsDoesNotEndALaterMove() throws IOException {
+        found("again", one);
+        HostRef unreachable = new HostRef(Files.readString(two.settings.file("register/host-id")), addressOf(them));
+        one.killedWith("again", record -> record.in(Stage.LEAVING, 1, unreachable));
+        one.start();
+        one.host.configure("again", Map.of("declare-loss", lossCodeOf("again")));
+        long before = one.write("again");
+
+        one.host.move("again", addressOf(two));
+
+        assertThat(state(one, "again")).isEmpty();
+        assertThat(two.write("again")).isGreaterThan(before);
+    }
+
+    /** Without its votes the founder would take itself for the only validator again, and sign other blocks at the same heights. */
+    @Test
+    void aFounderThatIsNoLongerAloneKeepsItsVotesThroughARestore() throws IOException {
+        Genesis genesis = NodeSettings.founding("grown", List.of())
+                .validator(one.settings.validator("us"))
+                .governance(new Governance(List.of(one.member("us").governor()), 1, 1))
+                .openNetwork()
+                .build();
+        one.host.add("grown", genesis, Map.of("peers", them.host.listenAddress()));
+        them.host.add("grown", genesis, Map.of());
+        one.write("grown");
+        Ledger ledger = one.running("grown");
+        Path backup = directory.resolve("grown.backup");
+        ledger.operations().backup(backup).join();
+        Proposal growth = ledger.governance().proposal(new Change.AddValidator(them.settings.validator("them")));
+        one.settings.client(ledger).call(new Propose(growth)).join().resultOrThrow();
+        patiently().until(() -> ledger.config().validators().size() == 2);
+        long before = one.write("grown");
+        one.host.suspend("grown");
+        Path ofJournal = Files.createFile(one.directoryOf("grown").resolve("store/votes/marker"));
+
+        one.host.restore("grown", backup);
+
+        assertThat(ofJournal).exists();
+        one.host.resume("grown");
+        patiently().until(() -> one.running("grown").head().height() >= before);
+        assertThat(one.write("grown")).isGreaterThan(before);
     }
 }

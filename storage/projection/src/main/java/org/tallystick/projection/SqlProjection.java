@@ -135,15 +135,16 @@ public final class SqlProjection implements Projection {
     /**
      * Drops the schema of a {@link #tenant} with all that is in it, for good. Blocks while the database works; may be repeated.
      *
+     * @param chainId of the tenant's ledger. A schema that has the lists of another ledger of the same name is left alone
      * @throws IllegalStateException when this is not a tenant's projection, or while it runs
      * @throws LedgerException when the database fails
      */
-    public void dropSchema() {
+    public void dropSchema(Hash chainId) {
         if (!(source instanceof TenantSchema schema) || (follower != null && !follower.isClosed())) {
             throw new IllegalStateException("only the schema of a tenant that does not run can be dropped");
         }
         try {
-            schema.drop();
+            schema.drop(prefix, chainId);
         } catch (SQLException e) {
             throw new LedgerException("the schema of the tenant cannot be dropped: " + SqlFaults.describe(e), e);
         }

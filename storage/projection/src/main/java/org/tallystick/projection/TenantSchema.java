@@ -6,11 +6,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.tallystick.model.Hash;
 
 /**
  * A view of a database in which names without a schema are those of one tenant.
@@ -46,12 +48,17 @@ final class TenantSchema implements DataSource {
         }
     }
 
-    /** Drops the schema with all that is in it, if it exists. */
-    void drop() throws SQLException {
+    /** Drops the schema with all that is in it, if it exists and its position names no other ledger. */
+    void drop(String prefix, Hash chainId) throws SQLException {
         try (Connection connection = database.getConnection();
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
             sql.begin();
-            sql.execute("drop schema if exists " + name + " cascade");
+            String position = name + "." + prefix + SqlPosition.TABLE;
+            boolean isOfAnotherLedger = sql.hasTable(position)
+                    && sql.finds("select 1 from " + position + " where chain_id <> ?", chainId.toHex());
+            if (!isOfAnotherLedger) {
+                sql.execute("drop schema if exists " + name + " cascade");
+            }
             sql.commit();
         }
     }
@@ -71,7 +78,7 @@ final class TenantSchema implements DataSource {
         return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, new Binding(connection));
     }
 
-    /** Selects the schema before a statement is made. For one thread at a time, as a connection is. */
+    /** Selects the schema before a statement is made or run. For one thread at a time, as a connection is. */
     private final class Binding implements InvocationHandler {
         private final Connection connection;
         private boolean inThisTransaction;
@@ -84,7 +91,11 @@ final class TenantSchema implements DataSource {
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             switch (method.getName()) {
-                case "createStatement", "prepareStatement", "prepareCall", "getSchema" -> select();
+                case "createStatement", "prepareStatement", "prepareCall" -> {
+                    select();
+                    return bound(method.getReturnType(), call(connection, method, arguments), proxy);
+                }
+                case "getSchema" -> select();
                 case "commit", "rollback", "setAutoCommit" -> inThisTransaction = false;
                 case "equals" -> {
                     return proxy == arguments[0];
@@ -95,8 +106,27 @@ final class TenantSchema implements DataSource {
                 }
                 default -> {}
             }
+            return call(connection, method, arguments);
+        }
+
+        /** A statement can outlive the transaction in which it was made, and with that the search path. */
+        private Object bound(Class<?> type, Object statement, Object owner) {
+            InvocationHandler handler = (proxy, method, arguments) -> {
+                if (method.getName().startsWith("execute")) {
+                    select();
+                }
+                return switch (method.getName()) {
+                    case "getConnection" -> owner;
+                    case "equals" -> proxy == arguments[0];
+                    default -> call(statement, method, arguments);
+                };
+            };
+            return Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), new Class<?>[] {type}, handler);
+        }
+
+        private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
             try {
-                return method.invoke(connection, arguments);
+                return method.invoke(target, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
@@ -111,11 +141,20 @@ final class TenantSchema implements DataSource {
                 execute("set schema " + name);
                 undo = "set schema \"" + before.replace("\"", "\"\"") + "\"";
             } else if (connection.getAutoCommit()) {
+                String before = searchPath(); // a pool may have set its own
                 execute("set search_path = " + name);
-                undo = "reset search_path";
+                undo = "select set_config('search_path', '" + before.replace("'", "''") + "', false)";
             } else {
                 execute("set local search_path = " + name);
                 inThisTransaction = true;
+            }
+        }
+
+        private String searchPath() throws SQLException {
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("show search_path")) {
+                row.next();
+                return row.getString(1);
             }
         }
 

@@ -2,6 +2,7 @@ package org.tallystick.projection;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -105,8 +106,24 @@ public final class Postgres implements AutoCloseable {
                         "pool_mode = transaction",
                         "default_pool_size = 1",
                         "ignore_startup_parameters = extra_float_digits"));
-        poolers.add(run(poolerProgram().orElseThrow().toString(), "pooler.ini"));
-        return pooled;
+        Process pooler = run(poolerProgram().orElseThrow().toString(), "pooler.ini");
+        poolers.add(pooler);
+        for (int attempt = 0; attempt < 600 && !hasEnded(pooler); attempt++) {
+            if (answers(pooled)) {
+                return pooled;
+            }
+        }
+        throw new IOException("PgBouncer does not start: " + Files.readString(directory.resolve("log")));
+    }
+
+    /** Waits for a moment. */
+    private static boolean hasEnded(Process process) throws InterruptedIOException {
+        try {
+            return process.waitFor(100, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
     }
 
     /** Starts the server, and waits until it has recovered. */
@@ -116,15 +133,15 @@ public final class Postgres implements AutoCloseable {
                 server = run(
                         "postgres", "-D", "data", "-h", "127.0.0.1", "-k", "", "-p", "" + source.getPortNumbers()[0]);
             }
-            if (answers()) {
+            if (answers(source)) {
                 return;
             }
         }
         throw new IOException("PostgreSQL does not start: " + Files.readString(directory.resolve("log")));
     }
 
-    private boolean answers() {
-        try (var connection = source.getConnection()) {
+    private static boolean answers(PGSimpleDataSource database) {
+        try (var connection = database.getConnection()) {
             return connection.isValid(5);
         } catch (SQLException e) {
             return false;

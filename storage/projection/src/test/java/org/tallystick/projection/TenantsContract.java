@@ -9,9 +9,12 @@ import static org.tallystick.projection.ProjectionContract.inStep;
 import static org.tallystick.projection.Town.call;
 import static org.tallystick.projection.Town.grant;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +22,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.model.Hash;
 
 /** Several ledgers in one database. */
 interface TenantsContract {
@@ -35,6 +39,7 @@ interface TenantsContract {
         SqlProjection all = SqlProjection.into(database);
         SqlProjection ofDenHaag = all.tenant("den-haag");
         SqlProjection ofDelft = all.tenant("delft");
+        Hash chain;
 
         try (Ledger denHaag =
                         Town.node(directory.resolve("1")).service(ofDenHaag).open();
@@ -54,17 +59,57 @@ interface TenantsContract {
                                     .containsExactly("of Delft"));
             assertThat(Town.sql(ofDenHaag.dataSource(), "select note from ledger_grants_given"))
                     .containsExactly("of Den Haag");
-            assertThatIllegalStateException().isThrownBy(ofDenHaag::dropSchema);
+            assertThatIllegalStateException().isThrownBy(() -> ofDenHaag.dropSchema(Hash.ZERO));
+            chain = denHaag.chainId();
         }
-        ofDenHaag.dropSchema();
-        ofDenHaag.dropSchema();
+        ofDenHaag.dropSchema(chain);
+        ofDenHaag.dropSchema(chain);
+        ofDelft.dropSchema(Hash.ZERO); // another ledger that has had the same name
 
         assertThat(
                         Town.sql(
                                 database,
                                 "select lower(SCHEMA_NAME) from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) like 'ledger%'"))
                 .containsExactly("ledger_delft");
-        ofDelft.dropSchema();
+        Town.sql(database, "drop schema ledger_delft cascade");
+    }
+
+    @Test
+    default void aStatementStaysInItsTenantsSchemaAfterACommit() throws Exception {
+        TenantSchema schema = new TenantSchema(source(), "information_schema");
+        try (Connection connection = schema.getConnection()) {
+            connection.setAutoCommit(false);
+            try (PreparedStatement where = connection.prepareStatement("select lower(current_schema)")) {
+                connection.commit();
+                try (ResultSet row = where.executeQuery()) {
+                    assertThat(row.next()).isTrue();
+                    assertThat(row.getString(1)).isEqualTo("information_schema");
+                }
+                assertThat(where.getConnection()).isSameAs(connection);
+            }
+        }
+    }
+
+    @Test
+    default void aPooledConnectionGetsItsOwnSchemaBack() throws Exception {
+        try (Connection pooled = source().getConnection()) {
+            pooled.setSchema(
+                    pooled.getMetaData().storesUpperCaseIdentifiers() ? "INFORMATION_SCHEMA" : "information_schema");
+            String before = pooled.getSchema();
+            Connection lent = proxy(
+                    Connection.class,
+                    (self, method, arguments) ->
+                            method.getName().equals("close") ? null : method.invoke(pooled, arguments));
+            DataSource pool = proxy(DataSource.class, (self, method, arguments) -> lent);
+
+            Town.sql(new TenantSchema(pool, "public"), "select 1");
+
+            assertThat(pooled.getSchema()).isEqualTo(before);
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(Town.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test
@@ -73,12 +118,11 @@ interface TenantsContract {
         for (String name : List.of("", "a;drop schema public", "den_haag", "Delft", "a".repeat(48))) {
             assertThatIllegalArgumentException().isThrownBy(() -> all.tenant(name));
         }
-        assertThatIllegalStateException().isThrownBy(all::dropSchema);
+        assertThatIllegalStateException().isThrownBy(() -> all.dropSchema(Hash.ZERO));
     }
 
     private static DataSource recording(DataSource database, List<Connection> connections) {
-        Class<?>[] types = {DataSource.class};
-        return (DataSource) Proxy.newProxyInstance(Town.class.getClassLoader(), types, (proxy, method, arguments) -> {
+        return proxy(DataSource.class, (self, method, arguments) -> {
             Connection connection = database.getConnection();
             connections.add(connection);
             return connection;

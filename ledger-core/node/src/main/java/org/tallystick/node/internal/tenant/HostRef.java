@@ -15,7 +15,16 @@ public record HostRef(String id, String address) {
 
     /** The code by which an operator declares that this host has lost a ledger for good. It fits no other host or ledger. */
     public String lossCode(Hash chain) {
-        return Sha256.hash(Bytes.utf8("tallystick lost host " + id + " " + chain))
+        return codeOf(chain.toString());
+    }
+
+    /** The same for one attempt to move a ledger to this host. It stays in the tenant's settings, and must fit no later attempt. */
+    public String lossCode(Hash chain, long generation) {
+        return codeOf(chain + " " + generation);
+    }
+
+    private String codeOf(String lost) {
+        return Sha256.hash(Bytes.utf8("tallystick lost host " + id + " " + lost))
                 .toHex()
                 .substring(0, CODE_LENGTH);
     }

@@ -24,6 +24,7 @@ public record TenantFiles(Path home) {
     /** The root key of its attachments. */
     public static final String VAULT = "vault";
 
+    private static final String NOT_ALONE = "not-alone";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
 
@@ -95,9 +96,20 @@ public record TenantFiles(Path home) {
         FileTrees.delete(restored);
     }
 
+    /** Notes for good that a ledger which began with one validator has had several. */
+    public void noteNotAlone(String name) throws IOException {
+        FileTrees.write(
+                of(name).resolve(NOT_ALONE), "This ledger has had several validators, so a restore keeps the votes.\n");
+    }
+
+    /** Whether the ledger in the directory of a tenant has never had more than one validator, as far as this was noted. */
+    public static boolean wasAlwaysAlone(Path directory, Genesis genesis) {
+        return genesis.validators().size() == 1 && Files.notExists(directory.resolve(NOT_ALONE));
+    }
+
     /**
      * Reads a backup into the directory or draft of a tenant, which may run meanwhile. It takes effect at {@link #complete}.
-     * The vote journal stays, as when a damaged database is replaced; only a lone validator begins a new one, since no peer has the
+     * The vote journal stays, as when a damaged database is replaced; only a validator that was always alone begins a new one, since no peer has the
      * blocks of its later votes.
      */
     public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
@@ -105,7 +117,7 @@ public record TenantFiles(Path home) {
         FileTrees.delete(work);
         try {
             LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
-            boolean keepsVotes = genesis.validators().size() > 1;
+            boolean keepsVotes = !wasAlwaysAlone(directory, genesis);
             for (String part : FileTrees.namesIn(work)) {
                 if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {
                     FileTrees.delete(work.resolve(part));
