@@ -1,6 +1,8 @@
 package org.tallystick.node.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,9 +81,13 @@ final class StakeCommand implements Remote {
             throw node.reverted(why);
         }
         Optional<String> paid = Optional.ofNullable(result.resultOrThrow()).map(Object::toString);
+        Optional<String> fee = receipt.fee().map(charged -> charged.amount().toString());
         return Reply.ok("Final in block " + receipt.height() + "."
+                        + fee.map(amount -> " It has paid a fee of " + amount + ".")
+                                .orElse("")
                         + paid.map(amount -> " Paid out: " + amount + ".").orElse("") + advice())
                 .with("id", receipt.transactionId())
+                .with("fee", fee.orElse(null))
                 .with("paid", paid.orElse(null));
     }
 
@@ -111,15 +117,19 @@ final class StakeCommand implements Remote {
         return Register.sign(
                 GenesisCodec.chainId(node.ledger().genesis()),
                 operator,
-                name != null
-                        ? name
-                        : MemberCard.read(settings.file(MemberCard.FILE))
-                                .validator()
-                                .name(),
+                name != null ? name : nameOnCard(settings),
                 settings.votingKey(),
                 settings.identity().nodeKey(),
                 commission,
                 amount());
+    }
+
+    private static String nameOnCard(NodeSettings settings) throws IOException {
+        Path card = settings.file(MemberCard.FILE);
+        if (!Files.exists(card)) { // as for a tenant
+            throw Exit.USAGE.because("give your validator's name with --name");
+        }
+        return MemberCard.read(card).validator().name();
     }
 
     /** An account counts before a name, which any candidate can choose. */
