@@ -164,7 +164,8 @@ class EventRelayTest {
             relay.start(tidy.ledger);
 
             awaitRest(relay, 1);
-            until(() -> figure(relay, "parked_events") == 1);
+            awaitWarning(relay, "it proves something else");
+            assertThat(figure(relay, "parked_events")).isOne();
         }
     }
 
