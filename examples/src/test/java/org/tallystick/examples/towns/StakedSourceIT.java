@@ -19,17 +19,17 @@ import org.tallystick.api.Retention;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.relay.EventRelay;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.staking.StakingRecords;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contract.staking.StakingRecords;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;
@@ -90,7 +90,10 @@ class StakedSourceIT {
             });
             try (EventRelay relay = relay(delft, shared)) {
                 until(() -> guaranteed(shared) == 1);
-                assertThat(shared.query(new BridgeContract.ClientOf("delft")).join().orElseThrow().epoch())
+                assertThat(shared.query(new BridgeContract.ClientOf("delft"))
+                                .join()
+                                .orElseThrow()
+                                .epoch())
                         .isGreaterThan(epoch);
                 assertThat(relay.warnings()).noneMatch(warning -> warning.contains("skipped"));
             }
@@ -171,8 +174,13 @@ class StakedSourceIT {
     }
 
     private Optional<BridgeContract.Bookmark> bookmarkOf(Ledger source, Ledger target) {
-        CanonicalWriter routes = new CanonicalWriter(128).hash(source.chainId()).text("citypass").text("settlement").text("Guarantee");
-        return target.query(new BridgeContract.BookmarkOf(account, Sha256.hash(routes.toBytes()))).join();
+        CanonicalWriter routes = new CanonicalWriter(128)
+                .hash(source.chainId())
+                .text("citypass")
+                .text("settlement")
+                .text("Guarantee");
+        return target.query(new BridgeContract.BookmarkOf(account, Sha256.hash(routes.toBytes())))
+                .join();
     }
 
     private void reserve(Ledger delft) {
@@ -195,8 +203,6 @@ class StakedSourceIT {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
     }
 }
