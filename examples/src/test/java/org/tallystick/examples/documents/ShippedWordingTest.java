@@ -23,10 +23,52 @@ class ShippedWordingTest {
     private static final Pattern CONTRACT = Pattern.compile(
             "(?ms)^package ([\\w.]+);.*?^(?:public )?(?:final )?class (\\w+)\\s+extends \\w*(?:RecordContract|Records)\\b");
 
-    /** Amounts that count what users define: an asset, which their sentences name, or the limit of any role. */
+    /**
+     * Amounts that count what users define: an asset, which their sentences name, the one token of a genesis and shares in it, or the
+     * limit of any role.
+     */
     private static final Map<String, Set<String>> WITHOUT_UNIT = Map.of(
             "access",
             Set.of("Terms.upTo", "MissingRole.amount", "RequireRole.amount"),
+            "staking",
+            Set.of(
+                    "Bond.amount",
+                    "Bonded.amount",
+                    "BondedStake.amount",
+                    "BondedStake.rewards",
+                    "BondedStake.shares",
+                    "Claim",
+                    "Claimed.amount",
+                    "Delegation.shares",
+                    "Earnings.commission",
+                    "Earnings.earned",
+                    "Earnings.unclaimed",
+                    "Pool.shares",
+                    "Pool.tokens",
+                    "Profile.commission",
+                    "Profile.earned",
+                    "Profile.ownStake",
+                    "Profile.stake",
+                    "Register.stake",
+                    "RoundClosed.burned",
+                    "RoundClosed.paid",
+                    "Seat.weight",
+                    "Slashed.burned",
+                    "StakeTooLow.minStake",
+                    "StakingTerms.minStake",
+                    "TokenFigures.burned",
+                    "TokenFigures.collected",
+                    "TokenFigures.supply",
+                    "TooFewShares.shares",
+                    "Unbond.shares",
+                    "Unbonded.amount",
+                    "Unbonding.shares",
+                    "UnbondingStake.amount",
+                    "Withdraw",
+                    "Withdrawn.amount",
+                    "burned",
+                    "leftOver",
+                    "offences"),
             "token",
             Set.of(
                     "Issue.amount",
