@@ -20,6 +20,26 @@ test('a lying quote gets no more than the limit that follows from the genesis', 
   assert.throws(() => offerFor({ ...QUOTE, basePrice: '10001' }, ECONOMY, {}, SIZE), { reason: 'FEE_TOO_LOW' });
 });
 
+test('no mix of absurd numbers in a quote gives an offer above the limit, or another tip or payer', () => {
+  const absurd = ['-9223372036854775807', '-1', '0', '1', '9223372036854775807'];
+  for (const basePrice of absurd) {
+    for (const resourceLimit of absurd) {
+      for (const sizeUnits of absurd) {
+        const quote = { ...QUOTE, basePrice, resourceLimit, sizeUnits, tip: 9, sponsor: KEY_B.account };
+        let fee;
+        try {
+          ({ fee } = offerFor(quote, ECONOMY, { limit: 7_000 }, SIZE));
+        } catch (error) {
+          assert.match(String(error), /above this client's limit/);
+          continue;
+        }
+        assert.ok(fee.max <= 7_000n);
+        assert.deepEqual([fee.tip, fee.sponsor], [0, undefined]);
+      }
+    }
+  }
+});
+
 test('a sponsor decides by the bytes that it signs', async () => {
   const place = { chainId: hashOfBytes('01'), sender: KEY_A.account, lane: 0, sequence: 0, validUntil: 1 };
   const fee = { max: 9_000, tip: 2, sponsor: KEY_B.account };

@@ -4,20 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy.FeeTerms;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.testkit.Allocation;
+import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.Generators;
 
 class TransactionCodecTest {
@@ -100,6 +108,32 @@ class TransactionCodecTest {
         assertRefused(Arrays.copyOf(bytes, bytes.length + 2), "followed by 2 bytes that do not belong to it");
         assertRefused(Arrays.copyOf(bytes, bytes.length - 1), "needs 64 bytes, but only 63 are left");
         assertRefused(new byte[0], "transaction version needs 1 bytes");
+    }
+
+    @Test
+    void aTransactionWithAFeeHasOneForm() throws MalformedException {
+        CanonicalForm<SignedTransaction> form = new CanonicalForm<>(
+                TransactionCodec::encode,
+                bytes -> EncodedTransaction.decode(bytes).transaction());
+        Transaction.Builder body = Transaction.builder(make.hash(), make.account())
+                .place(1, 2)
+                .validUntil(Instant.ofEpochMilli(3))
+                .call(make.contract(), make.bytes(4));
+        List<PrivateKey> keys = List.of(make.privateKey());
+        Fee highest = new Fee(Amount.UNLIMITED, FeeTerms.MAX_PRICE, Optional.of(make.account()));
+        SignedTransaction asked = TransactionCodec.sign(body.fee(highest).build(), keys);
+
+        form.check(TransactionCodec.sign(body.fee(Fee.upTo(Amount.ZERO)).build(), keys), make.random());
+        form.check(asked, make.random());
+        form.check(TransactionCodec.sponsor(asked, List.of(make.privateKey(), make.privateKey())), make.random());
+    }
+
+    @Test
+    void aReceiptWithAFeeHasOneForm() throws MalformedException {
+        Optional<Fee.Paid> fee = Optional.of(new Fee.Paid(make.account(), Amount.of(7)));
+        Receipt receipt =
+                new Receipt(make.hash(), 1, 2, make.outcome(), 3, List.of(), make.bytes(Receipt.SALT_SIZE), fee);
+        new CanonicalForm<>(ReceiptCodec::encode, ReceiptCodec::decode).check(receipt, make.random());
     }
 
     @Test

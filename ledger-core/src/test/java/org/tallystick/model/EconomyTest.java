@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -16,6 +17,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
+import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.MockSigner;
 
@@ -45,7 +47,7 @@ class EconomyTest {
             Genesis genesis = builder.economy(ECONOMY).build();
 
             assertThat(GenesisCodec.encode(genesis).toHex()).startsWith("0003");
-            assertThat(GenesisCodec.decode(GenesisCodec.encode(genesis))).isEqualTo(genesis);
+            new CanonicalForm<Genesis>(GenesisCodec::encode, GenesisCodec::decode).check(genesis, new Random(1));
             assertThat(GenesisJson.parse(GenesisJson.print(genesis))).isEqualTo(genesis);
         }
     }

@@ -8,13 +8,19 @@ import static org.tallystick.contract.staking.StakedChain.id;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.testkit.CanonicalForm;
 
 class StakedGenesisTest {
     private static final Instant TIME = Instant.parse("2027-01-01T00:00:00Z");
@@ -35,6 +41,42 @@ class StakedGenesisTest {
         assertThat(GenesisCodec.decode(GenesisCodec.encode(genesis))).isEqualTo(genesis);
         assertThat(GenesisJson.parse(GenesisJson.print(genesis))).isEqualTo(genesis);
         assertThat(genesis.staking().orElseThrow().founders().get(1).operator()).isEqualTo(id(1));
+    }
+
+    @Test
+    void theTermsAndFoundersHaveOneBinaryForm() throws MalformedException {
+        new CanonicalForm<Genesis>(GenesisCodec::encode, GenesisCodec::decode).check(genesis, new Random(1));
+    }
+
+    @Test
+    void noNumberAndNoChangeInTheEconomyMakesATextFailOtherwiseThanByRefusal() throws MalformedException {
+        String text = GenesisJson.print(genesis);
+        int start = text.indexOf("\"economy\"");
+        Matcher number = Pattern.compile("(?<=: )[0-9]+").matcher(text).region(start, text.length());
+        while (number.find()) {
+            for (String other : List.of("0", "-1", "256", "2147483648", "9223372036854775807", "1e3", "null")) {
+                readsBackOrIsRefused(
+                        Bytes.utf8(text.substring(0, number.start()) + other + text.substring(number.end())));
+            }
+        }
+        Random random = new Random(2);
+        for (int i = 0; i < 300; i++) {
+            Bytes changed = CanonicalForm.mutate(Bytes.utf8(text.substring(start)), random);
+            readsBackOrIsRefused(
+                    Bytes.fromHex(Bytes.utf8(text.substring(0, start)).toHex() + changed.toHex()));
+        }
+    }
+
+    private static void readsBackOrIsRefused(Bytes text) throws MalformedException {
+        Genesis read;
+        try {
+            read = GenesisJson.parse(text.toArray());
+        } catch (MalformedException e) {
+            assertThat(e.getMessage()).matches("(?s)[0-9]+:[0-9]+ at \\$.*: .+");
+            return;
+        }
+        assertThat(GenesisJson.parse(GenesisJson.print(read))).isEqualTo(read);
+        assertThat(GenesisCodec.decode(GenesisCodec.encode(read))).isEqualTo(read);
     }
 
     @ParameterizedTest
