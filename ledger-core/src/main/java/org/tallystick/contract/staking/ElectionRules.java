@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
@@ -84,16 +85,32 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
      */
     void elect(Round round, SystemContext context) {
         Era era = eras.latest(context).value();
+        List<Contender> contenders = contenders(era, round, context);
+        if (!isBackedByStake(era, contenders)) {
+            return; // a registration or a resumption asks for the next round
+        }
         List<Seat> seats = SeatElection.elect(
-                era.seats(),
-                contenders(era, round, context),
-                tables.terms(context).maxValidators());
+                era.seats(), contenders, tables.terms(context).maxValidators());
         boolean isWanted = !seats.isEmpty()
                 && (!seats.equals(era.seats())
                         || tables.stakeLeft().get(context).orElse(false));
         if (isWanted && !schedule(seats, round, context)) {
             tables.electionWanted().set(context, true);
         }
+    }
+
+    /**
+     * Whether a quorum of the validators has stood for stake in this era. A recovery may name some that have none yet. An
+     * election without them would give the ledger to any candidate, however small. Those who can keep it waiting can halt
+     * the ledger anyway.
+     */
+    private static boolean isBackedByStake(Era era, List<Contender> contenders) {
+        Stream<Validator> fromTheStart =
+                era.seats().stream().filter(seat -> !seat.weight().isZero()).map(Seat::validator);
+        Stream<Validator> now = contenders.stream().filter(Contender::signed).map(Contender::validator);
+        return hasQuorum(
+                EraBook.validators(0, era.seats()),
+                Stream.concat(fromTheStart, now).map(Validator::key).toList());
     }
 
     private boolean schedule(List<Seat> seats, Round round, SystemContext context) {

@@ -10,8 +10,10 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.staking.StakingRecords.Era;
 import org.tallystick.contract.staking.StakingRecords.Seat;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
@@ -52,17 +54,27 @@ record EraBook(StakingTables tables) {
         forgetExpired(context);
     }
 
-    /** The seats of validators that no election chose: each stands for the stake that its key has, if any. */
+    /** The seats of validators that no election chose: each stands for the stake with which it could be elected, or for none. */
     List<Seat> seatsOf(StateReader state, ValidatorSet validators) {
         List<Seat> seats = new ArrayList<>();
         for (int i = 0; i < validators.size(); i++) {
+            Validator validator = validators.get(i);
             Amount stake = tables.keys()
-                    .get(state, validators.get(i).key())
+                    .get(state, validator.key())
+                    .filter(operator -> isElectableAs(state, operator, validator))
                     .map(operator -> tables.pool(state, operator).tokens())
                     .orElse(Amount.ZERO);
-            seats.add(new Seat(validators.get(i), validators.power(i), stake));
+            seats.add(new Seat(validator, validators.power(i), stake));
         }
         return seats;
+    }
+
+    private boolean isElectableAs(StateReader state, AccountId operator, Validator validator) {
+        Validator registered =
+                tables.candidates().get(state, operator).orElseThrow().validator();
+        return registered.key().equals(validator.key())
+                && registered.node().equals(validator.node())
+                && tables.ranks().get(state, operator).isPresent();
     }
 
     private void forgetExpired(CallContext context) {

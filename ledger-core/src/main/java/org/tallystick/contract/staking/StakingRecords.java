@@ -350,7 +350,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Shares that began to unbond at a time; {@code seated} if they carry power until their era ends. */
     public record Unbonding(Amount shares, Instant since, boolean seated) {}
 
-    /** A validator of an era, and the stake that its power stands for. */
+    /** A validator of an era, and the stake that its power stands for; 0 only if a recovery named it without any. */
     public record Seat(Validator validator, long power, Amount weight) {}
 
     /**

@@ -18,6 +18,7 @@ import org.tallystick.contract.staking.StakingRecords.Resume;
 import org.tallystick.contract.staking.StakingRecords.Standing;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Validator;
 
 class ElectionRulesTest {
     private static final int GOVERNOR = StakedChain.GOVERNOR;
@@ -156,12 +157,44 @@ class ElectionRulesTest {
         IntStream.range(0, 4).forEach(chain::sign);
 
         chain.recover(StakedChain.validator(0), StakedChain.validator(9));
+        chain.register(9, STAKE);
         chain.round(2, 3);
         chain.settle(2, 3);
 
-        assertThat(chain.powers()).isEqualTo(Map.of(0, 1L, 1, 1L));
+        assertThat(chain.powers()).isEqualTo(Map.of(0, 1L, 1, 1L, 9, 1L));
         assertThat(chain.report(chain.evidence(3, 1))).isEqualTo("NotProven");
         assertThat(chain.report(chain.evidence(3, 0))).isEqualTo("done");
         assertThat(chain.report(chain.evidence(0, 1))).isEqualTo("done");
+    }
+
+    @Test
+    void newKeysOfARecoveryKeepTheirSeatsUntilAQuorumOfThemHasStake() {
+        chain.recover(IntStream.range(5, 9).mapToObj(StakedChain::validator).toArray(Validator[]::new));
+        chain.register(4, TERMS.minStake().units());
+        chain.settle(0, 1, 2, 3);
+        assertThat(chain.powers()).as("a stranger with the least stake").containsOnlyKeys(5, 6, 7, 8);
+
+        chain.register(5, STAKE);
+        chain.register(6, STAKE);
+        chain.settle(0, 1, 2, 3);
+        assertThat(chain.powers()).as("the first to register").containsOnlyKeys(5, 6, 7, 8);
+
+        chain.register(7, STAKE);
+        chain.settle(0, 1, 2, 3);
+        assertThat(chain.powers()).isEqualTo(Map.of(4, 1L, 5, 1_000L, 6, 1_000L, 7, 1_000L));
+    }
+
+    @Test
+    void suspendedValidatorsThatARecoveryBringsBackKeepTheirSeatsUntilTheyResume() {
+        chain.collect(STAKE);
+        chain.settle(3);
+        chain.recover(StakedChain.validator(3));
+        chain.round();
+        chain.settle();
+        assertThat(chain.powers()).containsOnlyKeys(3);
+
+        chain.call(3, new Resume());
+        chain.settle();
+        assertThat(chain.powers()).containsOnlyKeys(0, 1, 2, 3);
     }
 }
