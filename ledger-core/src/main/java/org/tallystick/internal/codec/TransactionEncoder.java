@@ -21,6 +21,11 @@ public final class TransactionEncoder {
 
     private TransactionEncoder() {}
 
+    /** Whether bytes begin as a transaction with a fee does. */
+    public static boolean offersFee(byte[] encoded) {
+        return encoded.length > 0 && encoded[0] == WITH_FEE;
+    }
+
     /** The id of a transaction; see {@link TransactionCodec#id}. */
     public static Hash id(Transaction body) {
         return TransactionDecoder.id(body(body));

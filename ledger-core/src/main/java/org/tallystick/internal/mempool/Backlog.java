@@ -13,11 +13,18 @@ final class Backlog {
 
     private final int maxCount;
     private final long maxBytes;
+    private final int maxOfOne;
     private long memory = Long.MAX_VALUE; // guarded by this
     private final Holdings all = new Holdings(null); // guarded by this
     private final Map<Object, Holdings> bySource = new HashMap<>(); // guarded by this
 
     Backlog(int maxCount, long maxBytes) {
+        this(maxCount, maxBytes, maxCount);
+    }
+
+    /** With a further bound on the places of one source. */
+    Backlog(int maxCount, long maxBytes, int maxOfOne) {
+        this.maxOfOne = maxOfOne;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
     }
@@ -25,7 +32,7 @@ final class Backlog {
     /** Takes a place for a transaction of a size in bytes; false when its source has its share. */
     synchronized boolean reserve(Object source, int size) {
         Holdings own = bySource.containsKey(source) ? bySource.get(source) : new Holdings(all);
-        if (own.count() >= maxCount - all.count() || own.bytes() >= maxBytes - all.bytes()) {
+        if (own.count() >= Math.min(maxOfOne, maxCount - all.count()) || own.bytes() >= maxBytes - all.bytes()) {
             return false;
         } else if (own.heapBytes() >= memory - all.heapBytes()) {
             return false;

@@ -24,6 +24,9 @@ public final class PendingSubmissions {
     /** The same while {@link #MAX_WAITING} submissions wait in all. */
     private static final int FEW_COPIES = 4;
 
+    /** What the node's own reserved calls have beyond each bound, since clients can reach those. */
+    private static final int SPARE = 256;
+
     private record Waiting(long validUntil, List<CompletableFuture<SubmitResult>> futures) {}
 
     private final Map<Hash, Waiting> waiting = new LinkedHashMap<>(); // guarded by this
@@ -31,14 +34,15 @@ public final class PendingSubmissions {
     private int waiters; // guarded by this
 
     /** Adds a waiter; false when there are too many. */
-    synchronized boolean add(Hash id, long validUntil, CompletableFuture<SubmitResult> future) {
+    synchronized boolean add(Hash id, long validUntil, CompletableFuture<SubmitResult> future, boolean isOwnReserved) {
+        int spare = isOwnReserved ? SPARE : 0;
         Waiting known = waiting.get(id);
-        if (known == null && waiting.size() >= MAX_WAITING) {
+        if (known == null && waiting.size() >= MAX_WAITING + spare) {
             return false;
         } else if (known == null) {
             known = new Waiting(validUntil, new ArrayList<>(1));
             waiting.put(id, known);
-        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : FEW_COPIES)) {
+        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : FEW_COPIES) + spare) {
             return false;
         }
         known.futures().add(future);

@@ -28,6 +28,7 @@ final class SignatureBatcher {
     private final Executor workers;
     private final int parallelism;
     private final TransactionValidator checks;
+    private final Turns first = new Turns();
     private final Turns own = new Turns();
     private final Turns foreign = new Turns();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -81,6 +82,11 @@ final class SignatureBatcher {
         this.checks = checks;
     }
 
+    /** Goes before all others. Only for what no stranger can send. */
+    void addFirst(Object source, Entry entry) {
+        add(first, source, entry);
+    }
+
     void addOwn(Object source, Entry entry) {
         add(own, source, entry);
     }
@@ -128,8 +134,13 @@ final class SignatureBatcher {
         int threads = usefulThreads(all);
         int most = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
         List<Entry> share = new ArrayList<>(most);
+        boolean mayBeFirst = true;
         while (share.size() < most) {
-            Entry entry = next(share.size() % 2 == 0);
+            Entry entry = mayBeFirst ? first.poll() : null;
+            if (entry == null) {
+                mayBeFirst = false;
+                entry = next(share.size() % 2 == 0);
+            }
             if (entry == null) {
                 break;
             }

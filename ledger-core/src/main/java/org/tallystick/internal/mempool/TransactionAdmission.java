@@ -26,6 +26,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.Payers;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.mempool.Backlogs.Place;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.state.HashedKey;
@@ -71,10 +72,7 @@ public final class TransactionAdmission {
     private final Payers payers;
     private final RejectionMeter rejections;
     private final FeeScreen screen; // null on a ledger without fees
-    /** By {@link Client}; for the application's own transactions, which are not forged, by payer. */
-    private final Backlog ofApplication = new Backlog(16_384, 128L << 20);
-    /** By the organisation of the peer. Separate, so that the application is served however busy peers are. */
-    private final Backlog ofPeers = new Backlog(12_288, 48L << 20);
+    private final Backlogs backlogs;
     /** What is being checked, by the hash of all its bytes, so that of several copies that come at once one is checked. */
     private final Map<Hash, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
 
@@ -116,6 +114,7 @@ public final class TransactionAdmission {
         this.screen = payers.fees()
                 .map(rules -> new FeeScreen(rules, chain, clock, peerNetwork))
                 .orElse(null);
+        this.backlogs = new Backlogs(screen != null);
         this.queue = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), checks);
         this.lastWarning = runtime.nanoTime() - 2_000_000_000;
     }
@@ -150,16 +149,20 @@ public final class TransactionAdmission {
             return rejected(bad.get());
         }
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
-        if (!ofApplication.reserve(source, transaction.size())) {
+        Place place = backlogs.forApplication(source, transaction.size()).orElse(null);
+        if (place == null) {
             return busy(source, "the node has too many transactions to check; retry later");
         }
-        if (!submissions.add(transaction.id(), signed.body().validUntil(), future)) {
-            ofApplication.release(source, transaction.size());
+        boolean isOwnReserved = Backlogs.isOwnReserved(source);
+        if (!submissions.add(transaction.id(), signed.body().validUntil(), future, isOwnReserved)) {
+            place.release();
             return busy(source, "too many submissions wait for their outcome; retry later");
         }
         CompletableFuture<Void> first = underWay.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
-        SignatureBatcher.Entry own = own(transaction, payer, source, future, first == null);
-        if (first == null) {
+        SignatureBatcher.Entry own = own(transaction, payer, place, future, first == null);
+        if (isOwnReserved && screen != null) { // with fees, any number of strangers may have a line
+            queue.addFirst(source, own);
+        } else if (first == null) {
             queue.addOwn(source, own);
         } else {
             first.thenRun(() -> queue.addOwn(source, own)); // and then it is found among the checked
@@ -182,18 +185,20 @@ public final class TransactionAdmission {
         if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
             return false;
         }
-        int pending = mempool.ready() + ofApplication.count(); // unchecked ones of peers could block applications
+        int pending =
+                mempool.ready() + backlogs.ofApplication().count(); // unchecked ones of peers could block applications
         int waiting = pending - tree.transactionsInBlocks();
         if (waiting < LoadShedder.FEW) {
             return false;
         }
-        long ahead = Math.min(pending, mempool.ahead(payer, body, ofApplication.count(source)));
+        long ahead = Math.min(
+                pending, mempool.ahead(payer, body, backlogs.ofApplication().count(source)));
         return gate.isTooMuch((int) (ahead * waiting / pending));
     }
 
     /** Bounds the heap for transactions that are not checked yet, in bytes. Returns what they take now. */
     public long limitMemory(long bytes) {
-        return ofApplication.limitMemory(bytes / 2) + ofPeers.limitMemory(bytes / 2);
+        return backlogs.limitMemory(bytes);
     }
 
     public TransactionValidator validator() {
@@ -262,10 +267,9 @@ public final class TransactionAdmission {
 
     /** A transaction came from a peer. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
-        Object source = sourceOf(from);
-        if (lifecycle.isAlive() && listensTo(from, payload) && ofPeers.reserve(source, payload.length)) {
-            queue.addForeign(
-                    source, foreign(from, source, claimedId, payload)); // else the sender repeats it if necessary
+        if (lifecycle.isAlive() && listensTo(from, payload)) {
+            backlogs.forPeer(sourceOf(from), payload) // without a place, the sender repeats it if necessary
+                    .ifPresent(place -> queue.addForeign(place.source(), foreign(from, place, claimedId, payload)));
         }
     }
 
@@ -316,9 +320,10 @@ public final class TransactionAdmission {
     private SignatureBatcher.Entry own(
             EncodedTransaction transaction,
             Payer payer,
-            Object source,
+            Place place,
             CompletableFuture<SubmitResult> future,
             boolean isFirst) {
+        Object source = place.source();
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
@@ -341,13 +346,13 @@ public final class TransactionAdmission {
                 if (isFirst) { // of the copies that came at once
                     underWay.remove(transaction.leaf()).complete(null);
                 }
-                ofApplication.release(source, transaction.size());
+                place.release();
             }
         };
     }
 
     /** From a peer, who answers for it. */
-    private SignatureBatcher.Entry foreign(NodeId from, Object source, Hash claimedId, byte[] payload) {
+    private SignatureBatcher.Entry foreign(NodeId from, Place place, Hash claimedId, byte[] payload) {
         return new SignatureBatcher.Entry() {
             private Hash first; // its leaf, when it is the first of the copies that came at once; else null
 
@@ -380,7 +385,7 @@ public final class TransactionAdmission {
                 if (first != null) {
                     underWay.remove(first).complete(null);
                 }
-                ofPeers.release(source, payload.length);
+                place.release();
             }
         };
     }

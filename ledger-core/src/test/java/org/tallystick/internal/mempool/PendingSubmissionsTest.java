@@ -20,8 +20,8 @@ class PendingSubmissionsTest {
     void refusalOfOneCopyLeavesOthersWaiting() {
         PendingSubmissions submissions = new PendingSubmissions();
         CompletableFuture<SubmitResult> bad = new CompletableFuture<>();
-        submissions.add(ID, 1, future);
-        submissions.add(ID, 1, bad);
+        submissions.add(ID, 1, future, false);
+        submissions.add(ID, 1, bad, false);
         SubmitResult rejected =
                 new SubmitResult.Rejected(new Rejection(Rejection.Reason.BAD_SIGNATURE, "for the test"));
         submissions.reject(ID, bad, rejected);
@@ -30,5 +30,22 @@ class PendingSubmissionsTest {
         submissions.complete(ID, KNOWN);
         assertThat(future).isCompletedWithValue(KNOWN);
         assertThat(submissions.isEmpty()).isTrue();
+    }
+
+    @Test
+    void clientsThatReachABoundLeaveRoomForTheNodesOwnCalls() {
+        PendingSubmissions submissions = new PendingSubmissions();
+        int copies = 0;
+        while (submissions.add(ID, 1, future, false)) {
+            copies++;
+        }
+        assertThat(copies).isEqualTo(1_000);
+        assertThat(submissions.add(ID, 1, future, true)).isTrue();
+
+        int others = 0;
+        while (submissions.add(Sha256.hash(Bytes.utf8("other " + others)), 1, future, false)) {
+            others++;
+        }
+        assertThat(submissions.add(Hash.ZERO, 1, future, true)).isTrue();
     }
 }

@@ -100,6 +100,16 @@ class SignatureBatcherTest {
     }
 
     @Test
+    void aDutyOfTheNodeWaitsForNoTurnOfItsClients() {
+        for (int i = 0; i < 200; i++) {
+            queue.addOwn("client " + i, new Waiting(transaction(i, true)));
+        }
+        queue.addFirst("validator", new Waiting(transaction(200, true)));
+        run(1);
+        assertThat(log).startsWith("200 true");
+    }
+
+    @Test
     void aPeerThatFloodsHoldsUpNoOtherPeer() {
         for (int i = 0; i < 200; i++) {
             queue.addForeign("hostile", new Waiting(transaction(i, true)));

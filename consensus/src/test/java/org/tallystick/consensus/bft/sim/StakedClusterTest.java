@@ -2,21 +2,26 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.staking.StakingRecords.Bond;
 import org.tallystick.contract.staking.StakingRecords.CandidateOf;
 import org.tallystick.contract.staking.StakingRecords.Claim;
+import org.tallystick.contract.staking.StakingRecords.OpenRound;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Resume;
@@ -31,6 +36,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCaller;
@@ -43,6 +49,7 @@ class StakedClusterTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long STAKE = 1_000_000;
     private static final SimCrypto CRYPTO = SimCrypto.MOCK;
+    private static final StakingContract STAKING = new StakingContract((evidence, validators, signatures) -> false);
 
     private SimCluster cluster;
     private SimCaller caller;
@@ -145,6 +152,45 @@ class StakedClusterTest {
         await(() -> powerOf(4) > 0);
 
         assertThat(cluster.network().penalties()).isEmpty();
+    }
+
+    /** A call without a fee in the name of the first validator's voting key. */
+    private Transaction duty(long sequence) {
+        return Transaction.builder(
+                        GenesisCodec.chainId(cluster.genesis()),
+                        AccountCodec.idOf(CRYPTO.validator(0).publicKey()))
+                .place(1, sequence)
+                .validUntil(caller.now().plusSeconds(30))
+                .call(StakingContract.ID, STAKING.codec().encode(new OpenRound(99)))
+                .build();
+    }
+
+    @Test
+    void clientsThatFillTheBacklogWithForgeriesDoNotKeepOutANodesOwnDuty() {
+        start(0);
+        List<TransactionSignature> forged =
+                List.of(new TransactionSignature(CRYPTO.validator(0).publicKey(), Bytes.wrap(new byte[64])));
+        List<SignedTransaction> forgeries = LongStream.rangeClosed(1, 64)
+                .mapToObj(sequence -> new SignedTransaction(duty(sequence), forged))
+                .toList();
+        List<SubmitResult> own = new ArrayList<>();
+
+        cluster.machine(0).asApplication(ledger -> {
+            int sent = 0;
+            for (int client = 0; client < 20; client++) {
+                boolean isTaken = true;
+                while (isTaken) {
+                    isTaken = !ledger.relay(forgeries.get(sent++ % forgeries.size()), "client " + client)
+                            .isDone();
+                }
+            }
+            assertThat(sent).isGreaterThan(16_384);
+            var unused = ledger.submit(TransactionCodec.sign(duty(0), List.of(CRYPTO.validator(0))))
+                    .thenAccept(own::add);
+        });
+
+        await(() -> !own.isEmpty());
+        assertThat(own.get(0)).isInstanceOf(SubmitResult.Final.class);
     }
 
     @Test
