@@ -20,7 +20,6 @@ import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.state.StateReads;
-import org.tallystick.internal.sync.PeerTaskQueue;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
@@ -71,7 +70,7 @@ public final class EvidencePool {
     private final PeerNetwork peerNetwork;
     private final NodeLifecycle lifecycle;
     private final Executor thread;
-    private final PeerTaskQueue waiting; // gossip is not reliable, and others have what is dropped too
+    private final EvidenceQueue waiting; // gossip is not reliable, and others have what is dropped too
     private final ForkInquiry forks;
     private final Map<Hash, Evidence> kept = new LinkedHashMap<>(); // guarded by itself; oldest first
     private final Map<Guilt, Integer> guilt = new HashMap<>(); // guarded by kept; looked up, never iterated
@@ -94,7 +93,7 @@ public final class EvidencePool {
         this.peerNetwork = peerNetwork;
         this.lifecycle = lifecycle;
         this.thread = runtime.serial("evidence");
-        this.waiting = PeerTaskQueue.ofMessages(thread, MAX_WAITING_KIB, MAX_WAITING_KIB);
+        this.waiting = new EvidenceQueue(chain, thread, MAX_WAITING_KIB);
         this.forks = new ForkInquiry(
                 this,
                 chain,

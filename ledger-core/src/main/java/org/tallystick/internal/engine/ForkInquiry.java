@@ -11,7 +11,6 @@ import java.util.concurrent.Executor;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.peers.PeerNetwork;
-import org.tallystick.internal.sync.PeerTaskQueue;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Hash;
@@ -39,6 +38,9 @@ public final class ForkInquiry {
     /** The turns that a peer has in a window: enough for an exchange begun by each side. */
     private static final int MAX_TURNS = 8;
 
+    /** Those of all nodes together that are no validators. A new key costs nothing, and a turn thousands of reads. */
+    private static final int MAX_TURNS_OF_OTHERS = 64;
+
     private static final int MAX_WAITING_KIB = 2 * ForkTestimony.MAX_BYTES / 1_024;
 
     private final EvidencePool pool;
@@ -48,8 +50,9 @@ public final class ForkInquiry {
     private final NodeRuntime runtime;
     private final boolean hasStake;
     private final KeptCertificates kept;
-    private final PeerTaskQueue waiting;
+    private final EvidenceQueue waiting;
     private final Map<NodeId, Integer> turns = new HashMap<>(); // on the thread; in this window
+    private int turnsOfOthers; // on the thread; in this window
     private long windowStart; // on the thread
 
     ForkInquiry(
@@ -67,7 +70,7 @@ public final class ForkInquiry {
         this.peers = peers;
         this.runtime = runtime;
         this.kept = new KeptCertificates(chain, judge);
-        this.waiting = PeerTaskQueue.ofMessages(thread, MAX_WAITING_KIB, 4 * MAX_WAITING_KIB);
+        this.waiting = new EvidenceQueue(chain, thread, MAX_WAITING_KIB);
     }
 
     /** Whether a consensus message is one for {@link #received}. */
@@ -136,11 +139,18 @@ public final class ForkInquiry {
         });
     }
 
-    /** Counts a turn of a peer, and returns its number in the present window, from 1. */
+    /** Counts a turn of a peer, and returns its number in the present window, from 1; or too many, if others took them. */
     private int turnOf(NodeId peer) {
         if (turns.isEmpty() || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
             windowStart = runtime.nanoTime();
             turns.clear();
+            turnsOfOthers = 0;
+        }
+        if (!waiting.isValidator(peer) && turns.getOrDefault(peer, 0) < MAX_TURNS) {
+            if (turnsOfOthers == MAX_TURNS_OF_OTHERS) {
+                return Integer.MAX_VALUE;
+            }
+            turnsOfOthers++;
         }
         return turns.merge(peer, 1, Integer::sum);
     }

@@ -153,6 +153,20 @@ class EvidencePoolTest {
     }
 
     @Test
+    void strangersThatFillTheQueueKeepOutNoProofOfAValidator() {
+        for (int i = 0; i < 3 * EvidencePool.MAX; i++) {
+            keeper.offered(new NodeId(MockSigner.numbered(100 + i % 8).publicKey()), Hash.ZERO, new byte[0]);
+        }
+        Evidence proof = evidence(GUILTY, "proven", 1);
+        keeper.offered(
+                genesis.validators().get(0).node(),
+                EvidenceCodec.id(proof),
+                EvidenceCodec.encode(proof).toArray());
+        scheduler.run(1_000_000_000);
+        assertThat(keeper.all()).containsExactly(proof);
+    }
+
+    @Test
     void theProofsAgainstAWholeValidatorSetMayComeAtOnce() {
         for (int i = 0; i < EvidencePool.MAX; i++) {
             enqueue(evidence(MockSigner.numbered(i).publicKey(), "proven", i));

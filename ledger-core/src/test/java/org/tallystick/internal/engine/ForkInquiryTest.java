@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -25,6 +26,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.EvidenceVerifier.Round;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.node.SilentNetwork;
@@ -121,6 +123,48 @@ class ForkInquiryTest {
             show(1, "7 other");
         }
         assertThat(sent).hasSizeBetween(2, 8);
+    }
+
+    private static NodeId stranger(int number) {
+        return new NodeId(MockSigner.numbered(100 + number).publicKey());
+    }
+
+    @Test
+    void strangersUnderEverNewKeysShareTheirAnswersAndTakeNoneOfAValidators() {
+        byte[] question = ForkTestimony.of(1, List.of()).encode();
+        for (int i = 0; i < 1_000; i++) {
+            pool.forks().received(stranger(i), question);
+        }
+        scheduler.run(SECOND);
+        assertThat(sent.size()).isEqualTo(64);
+
+        show(1, "7 other");
+        assertThat(sent).hasSize(65);
+
+        scheduler.run(10 * SECOND);
+        pool.forks().received(stranger(0), question);
+        scheduler.run(SECOND);
+        assertThat(sent).hasSize(66);
+    }
+
+    @Test
+    void strangersThatFillTheQueueKeepOutNoTestimonyOfAValidator() {
+        pool.forks().keep(new Effect.KeepCertificate(OWN, false));
+        for (int size = ForkTestimony.MAX_BYTES; size > 0; size /= 2) {
+            byte[] filling = new byte[size];
+            for (int i = 0; i < 8; i++) {
+                pool.forks().received(stranger(i), filling);
+            }
+        }
+        show(0, "7 other");
+        assertThat(pool.all()).hasSize(1);
+    }
+
+    @Test
+    void aTestimonyHasOneForm() throws MalformedException {
+        new CanonicalForm<ForkTestimony>(
+                        testimony -> Bytes.wrap(testimony.encode()), bytes -> ForkTestimony.decode(bytes.toArray()))
+                .check(ForkTestimony.of(2, List.of(OWN, Bytes.EMPTY)), new Random(1));
     }
 
     @Test
