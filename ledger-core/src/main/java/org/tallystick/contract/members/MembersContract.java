@@ -430,8 +430,12 @@ public final class MembersContract extends QuotaRecords {
 
     /** Stores a directory with fewer nodes, if both the present and the coming validators keep a quorum. */
     private void shrink(SystemContext context, Directory next) throws ContractRevert {
-        MembersState.requireQuorum(next, context.config().validators());
-        MembersState.requireQuorum(next, context.decidedConfig().validators());
+        for (ValidatorSet validators :
+                List.of(context.config().validators(), context.decidedConfig().validators())) {
+            if (!MembersState.hasQuorum(next, validators)) {
+                requireQuorum(next, new RequireQuorum(validators)); // reverts, with the numbers
+            }
+        }
         List<NodeId> removed = new ArrayList<>(MembersState.directory(context).nodes());
         removed.removeAll(next.nodes());
         for (Validator validator : context.decidedConfig().validators().validators()) {

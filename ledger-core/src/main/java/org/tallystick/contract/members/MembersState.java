@@ -5,8 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
@@ -100,16 +98,17 @@ public final class MembersState {
 
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */
     public static void requireQuorum(StateReader state, ValidatorSet validators) throws ContractRevert {
-        requireQuorum(directory(state), validators);
+        if (!validators.hasPowers() || !hasQuorum(directory(state), validators)) {
+            // The query counts validators, and gives the revert the form that a caller in another contract needs.
+            TABLES.answer(new MembersContract.RequireQuorum(validators), state);
+        }
     }
 
-    static void requireQuorum(Directory all, ValidatorSet validators) throws ContractRevert {
-        Set<NodeId> nodes = new TreeSet<>(all.nodes());
-        IntPredicate isAdmitted = index -> nodes.contains(validators.get(index).node());
-        if (validators.powerOf(isAdmitted) < validators.quorum()) {
-            int admitted = (int)
-                    IntStream.range(0, validators.size()).filter(isAdmitted).count();
-            throw new ContractRevert(new MembersContract.QuorumLost(admitted, validators.sufficientCount()));
-        }
+    /** Whether the validators with admitted nodes have a quorum of the voting power. */
+    static boolean hasQuorum(Directory all, ValidatorSet validators) {
+        Set<NodeId> admitted = new TreeSet<>(all.nodes());
+        return validators.powerOf(
+                        index -> admitted.contains(validators.get(index).node()))
+                >= validators.quorum();
     }
 }
