@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,8 @@ import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimNodes;
 import org.tallystick.testkit.sim.StakeRun;
 import org.tallystick.testkit.sim.StakeScenario;
+import org.tallystick.testkit.sim.StakeScenario.Kind;
+import org.tallystick.testkit.sim.StakeScenario.Move;
 
 /** Uneven and changing stake. {@code bench.sh lab explore --stake} plays such runs by the thousand. */
 class StakeSimulationTest {
@@ -26,6 +29,36 @@ class StakeSimulationTest {
             StakeRun.Ending ending = StakeRun.play(StakeScenario.random(seed, BFT), nodes);
             assertThat(ending.run().violations()).as("seed %s", seed).isEmpty();
             assertThat(ending.epochs()).hasSizeGreaterThan(2);
+        }
+    }
+
+    @Test
+    void everyScenarioTakesStakeFromAValidatorThatStaysSoThatASecondElectionIsDue() {
+        for (long seed = 1; seed <= 2_000; seed++) {
+            List<Move> moves = StakeScenario.random(seed, BFT).moves();
+            assertThat(machinesOf(moves, Kind.UNDELEGATE))
+                    .as("seed %s", seed)
+                    .anyMatch(machine -> !machinesOf(moves, Kind.LEAVE).contains(machine));
+        }
+    }
+
+    private static List<Integer> machinesOf(List<Move> moves, Kind kind) {
+        return moves.stream()
+                .filter(move -> move.kind() == kind)
+                .map(Move::machine)
+                .toList();
+    }
+
+    @Test
+    @LongRun
+    void electionsGoOnWhenStakeIsDelegatedToAValidatorThatLeaves() {
+        for (long seed : new long[] {165, 283, 326}) {
+            StakeScenario scenario = StakeScenario.random(seed, BFT);
+            assertThat(machinesOf(scenario.moves(), Kind.DELEGATE))
+                    .containsAnyElementsOf(machinesOf(scenario.moves(), Kind.LEAVE));
+            assertThat(StakeRun.play(scenario, nodes).run().violations())
+                    .as("seed %s", seed)
+                    .isEmpty();
         }
     }
 

@@ -67,7 +67,7 @@ public record StakeScenario(
         faults = List.copyOf(faults);
     }
 
-    /** A scenario of 4, 5 or 7 validators with 2 to 5 moves and 2 to 5 faults, in which the suspects stay below a third. */
+    /** A scenario of 4, 5 or 7 validators with 2 to 7 moves and 2 to 5 faults, in which the suspects stay below a third. */
     public static StakeScenario random(long seed, SimEngine engine) {
         SplittableRandom chance = Scenario.chance(seed, 6);
         int validators = SIZES[chance.nextInt(SIZES.length)];
@@ -97,7 +97,7 @@ public record StakeScenario(
         List<Long> stakes = new ArrayList<>(split(bonded, suspects, chance));
         stakes.addAll(honest);
 
-        List<Move> moves = moves(chance, shape, suspects, lasting, allowed - bonded);
+        List<Move> moves = moves(chance, shape, suspects, lastLeaves, lasting, allowed - bonded);
         if (lastLeaves) {
             moves.add(new Move(height(chance), Kind.LEAVE, validators - 1, stakes.get(validators - 1)));
         }
@@ -153,15 +153,19 @@ public record StakeScenario(
         return LongStream.of(weights).mapToObj(weight -> sum * weight / total).toList();
     }
 
-    /** Delegations of up to four times the lasting stake, so that one validator often holds a quorum alone. */
+    /** Stake of a validator that has left elects nothing, so one that stays always gets a delegation, for two elections. */
     private static List<Move> moves(
-            SplittableRandom chance, SimCluster.Shape shape, int suspects, long lasting, long roomOfSuspects) {
-        List<Move> moves = new ArrayList<>();
+            SplittableRandom chance,
+            SimCluster.Shape shape,
+            int suspects,
+            boolean lastLeaves,
+            long lasting,
+            long roomOfSuspects) {
         int honest = suspects + chance.nextInt(shape.validators() - suspects);
-        long amount = (long) (lasting / 10.0 * Math.pow(40, chance.nextDouble()));
-        long from = height(chance);
-        moves.add(new Move(from, Kind.DELEGATE, honest, amount));
-        moves.add(new Move(from + 5 + chance.nextInt(10), Kind.UNDELEGATE, honest, 1 + chance.nextLong(amount)));
+        List<Move> moves = new ArrayList<>(delegation(chance, honest, lasting));
+        if (lastLeaves && honest == shape.validators() - 1) {
+            moves.addAll(delegation(chance, suspects + chance.nextInt(honest - suspects), lasting));
+        }
         if (suspects > 0 && roomOfSuspects > 0) {
             moves.add(new Move(height(chance), Kind.DELEGATE, chance.nextInt(suspects), roomOfSuspects));
         }
@@ -169,6 +173,15 @@ public record StakeScenario(
             moves.add(new Move(height(chance), Kind.JOIN, shape.validators(), MIN_STAKE + chance.nextLong(lasting)));
         }
         return moves;
+    }
+
+    /** Up to four times the lasting stake, so that one validator often holds a quorum alone; some or all is taken back. */
+    private static List<Move> delegation(SplittableRandom chance, int machine, long lasting) {
+        long amount = (long) (lasting / 10.0 * Math.pow(40, chance.nextDouble()));
+        long from = height(chance);
+        return List.of(
+                new Move(from, Kind.DELEGATE, machine, amount),
+                new Move(from + 5 + chance.nextInt(10), Kind.UNDELEGATE, machine, 1 + chance.nextLong(amount)));
     }
 
     /** Faults of any machine; but wrong clocks and lost votes, of which a protocol bears few, only of a suspect. */
