@@ -27,7 +27,6 @@ import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -83,6 +82,7 @@ public final class Payers {
     private final Supplier<ContractSet> contracts;
     private final boolean hasMembers;
     private final Optional<FeeRules> fees;
+    private final ValidatorAccounts validators = new ValidatorAccounts();
     private volatile Roster roster = new Roster(null, 1, Map.of(), Map.of());
 
     /** With the contracts in force; {@code hasMembers} for a closed or hybrid network. */
@@ -242,14 +242,12 @@ public final class Payers {
                         .isPresent();
     }
 
-    private static boolean isValidator(AccountId sender, StateReads state) {
-        return GovernanceState.decided(state.of(GovernanceContract.ID))
-                .flatMap(config -> RegistryState.votingKey(config.validators(), sender))
-                .isPresent();
+    private boolean isValidator(AccountId sender, StateReads state) {
+        return validators.contains(state.of(GovernanceContract.ID), sender);
     }
 
     /** A candidate that a round has called attests too, before it has a seat; it has no other duty. */
-    private static boolean owesDuty(Transaction body, StateReads state) {
+    private boolean owesDuty(Transaction body, StateReads state) {
         return isValidator(body.sender(), state)
                 || (isAttestation(body)
                         && BuiltInContracts.STAKING.isCalled(state.of(Genesis.STAKING_CONTRACT), body.sender()));
