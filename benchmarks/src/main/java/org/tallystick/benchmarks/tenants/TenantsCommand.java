@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         showDefaultValues = true,
         description = {
-            "Runs hundreds of ledgers on four hosts, with a hostile tenant, a crash and a move.",
+            "Runs hundreds of ledgers on four hosts, with a flood, a crash and a move.",
             "Each host is a process, and a validator of every ledger. Each ledger has a gateway, and no lists in SQL. It needs"
                     + " Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if the run cannot be finished."
         })
