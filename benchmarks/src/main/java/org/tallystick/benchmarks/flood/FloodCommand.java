@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "flood",
         description = {
-            "Measures what a flood by accounts without funds costs paying ones; under two minutes.",
+            "Measures what a flood by accounts without funds costs paying ones.",
             "Four validators and 200 paying clients run in one process. From another, peers and HTTP clients flood the"
                     + " node that the clients use. One of each forges the calls of a funded account, and a banned peer"
                     + " returns under a new key. Passes if the clients keep 90 %% of their rate."
