@@ -154,6 +154,20 @@ public record TenantFiles(Path home) {
                 file.write(new byte[Math.toIntExact(file.length())]);
             }
         }
+        requireNoLinkedDirectory(directory);
         FileTrees.delete(directory);
+    }
+
+    /** Removing a link would leave the tenant's data behind it, and following it could remove what is not the tenant's. */
+    private static void requireNoLinkedDirectory(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return;
+        }
+        if (Files.isSymbolicLink(path)) {
+            throw new IOException(path + " is a link; remove it and the directory that it leads to yourself");
+        }
+        for (String name : FileTrees.namesIn(path)) {
+            requireNoLinkedDirectory(path.resolve(name));
+        }
     }
 }

@@ -1,0 +1,56 @@
+package org.tallystick.node.internal.tenant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.model.Hash;
+
+class TenantFilesTest {
+    private static final TenantRecord DELFT =
+            new TenantRecord(Hash.ZERO, "delft", TenantRecord.Stage.DESTROYING, 0, new HostRef("a", ""), false);
+
+    @TempDir
+    Path home;
+
+    private TenantFiles files;
+    private Path otherVolume;
+
+    @BeforeEach
+    void makeDirectories() throws IOException {
+        files = new TenantFiles(home);
+        Files.createDirectories(home.resolve("tenants"));
+        otherVolume = Files.createDirectory(home.resolve("volume"));
+        Files.writeString(otherVolume.resolve("blocks"), "kept");
+    }
+
+    @Test
+    void aTenantWhoseDirectoryIsALinkDoesNotCountAsRemoved() throws IOException {
+        Files.createSymbolicLink(files.of("delft"), otherVolume);
+
+        assertThatIOException().isThrownBy(() -> files.remove(DELFT)).withMessageContaining("is a link");
+
+        assertThat(files.of("delft")).isSymbolicLink();
+        assertThat(otherVolume.resolve("blocks")).exists();
+    }
+
+    @Test
+    void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenAtOnce() throws IOException {
+        Path store = Files.createDirectories(files.of("delft").resolve(TenantFiles.STORE));
+        Path link = Files.createSymbolicLink(store.resolve("db"), otherVolume);
+        Path vault = Files.writeString(files.of("delft").resolve(TenantFiles.VAULT), "key");
+
+        assertThatIOException().isThrownBy(() -> files.remove(DELFT)).withMessageContaining(link.toString());
+        assertThat(vault).hasBinaryContent(new byte[3]);
+
+        Files.delete(link);
+        files.remove(DELFT);
+        files.remove(DELFT);
+        assertThat(files.of("delft")).doesNotExist();
+    }
+}
