@@ -131,7 +131,8 @@ record MempoolGate(
         }
         boolean mayEvict = isFirm
                 && noRoom.get().reason() == Reason.POOL_FULL
-                && !place.payer().isReserved();
+                && !place.payer().isReserved()
+                && (freed > 0 || !shares.isAtSenderLimit(place.payer(), body.sender()));
         List<Held> victims = mayEvict ? market.victimsFor(body, place.lane(), transaction.size() - freed) : List.of();
         return victims.isEmpty() ? Verdict.rejected(noRoom.get()) : place.evicting(victims);
     }

@@ -21,11 +21,22 @@ import org.tallystick.model.Transaction;
 
 /**
  * Divides the room of the mempool among payers. Half of it is open to all. The other half is divided equally among the
- * organisations, so each finds room whatever the others send, and nothing is evicted to make room. Reserved payers have a
- * small room each, beside the limits. Guarded by the mempool.
+ * organisations, so each finds room whatever the others send, and nothing is evicted to make room. Reserved payers have as
+ * much again, divided in the same way: half is open to them all, and the other half holds a guaranteed room for each of them.
+ * Guarded by the mempool.
  */
 final class MempoolShares {
+    /** The most that one reserved payer holds. */
     private static final Room RESERVED = new Room(64, 512 << 10);
+
+    /**
+     * What a reserved payer finds whatever the others hold. A ledger has about 2,500 such payers at most: five for each of 400
+     * organisations, one for each of 400 validators, and two for each of 64 governors. These rooms fit half the default limits.
+     */
+    private static final Room GUARANTEED = new Room(3, 8 << 10);
+
+    /** The same for a governor, whose proposals can be large. */
+    private static final Room GUARANTEED_TO_GOVERNOR = new Room(8, 128 << 10);
 
     /**
      * For how long after its last transaction a payer is expected to send another. Blocks stay small meanwhile, so with a long
@@ -153,7 +164,7 @@ final class MempoolShares {
                     "the node holds " + held.parked() + " transactions" + whose()
                             + " that wait for earlier ones; send the missing ones first");
         }
-        if (!hasRoom(share, size, organisations)) {
+        if (!(payer.isReserved() ? hasReservedRoom(share, size, parked) : hasRoom(share, size, organisations))) {
             return reject(
                     Reason.POOL_FULL,
                     "the node holds " + held.count() + " transactions" + whose() + " already; retry later");
@@ -168,6 +179,13 @@ final class MempoolShares {
         return ofSender.count() < max
                 ? Optional.empty()
                 : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+    }
+
+    /** Whether an account holds as many transactions of a payer as it may. */
+    boolean isAtSenderLimit(Payer payer, AccountId account) {
+        Share share = shares.get(payer);
+        Sender sender = share == null ? null : share.senders().get(account);
+        return sender != null && sender.held.count() >= maxPerSender(payer);
     }
 
     /** Whether unpaid places take what is left of the sender's or the payer's room. A blameless sender keeps one place. */
@@ -212,11 +230,18 @@ final class MempoolShares {
         return held.readyBytes() + (long) held.ready() * Bill.OVERHEAD;
     }
 
+    /** Nothing is parked in a guaranteed room, or payers that have lost their standing could keep theirs. */
+    private boolean hasReservedRoom(Share share, int size, boolean parked) {
+        Holdings held = share.held();
+        Room guaranteed = share.payer().purpose() == Payer.Purpose.GOVERNANCE ? GUARANTEED_TO_GOVERNOR : GUARANTEED;
+        if (!parked && guaranteed.takes(held, size)) {
+            return fullRoom.takes(reserved, size);
+        }
+        return fullRoom.dividedBy(2).takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
+    }
+
     private boolean hasRoom(Share share, int size, int organisations) {
         Holdings held = share.held();
-        if (share.payer().isReserved()) {
-            return fullRoom.takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
-        }
         if (ownRoom(share.payer(), organisations).takes(held, size)) {
             // Others may hold more than the whole room, from before it has shrunk. An organisation still finds its own.
             return (hasMembers ? fullRoom : room).takes(ordinary, size);
