@@ -34,6 +34,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
 /**
@@ -44,7 +45,8 @@ import org.tallystick.spi.transport.Topic;
  * of the earliest epoch, if that is before its own; so the signers of a fork always fit. What comes beyond is dropped.
  *
  * <p>With stake, a small validator can make proofs against itself in every epoch. So there a proof that would burn stake
- * replaces one that would not, whatever their epochs, and never the reverse.
+ * replaces one that would not, whatever their epochs, and never the reverse. Such a proof is also spread again until it has
+ * burned stake.
  */
 public final class EvidencePool {
     /** Proofs kept against one validator in one epoch. */
@@ -70,7 +72,8 @@ public final class EvidencePool {
     private final PeerNetwork peerNetwork;
     private final NodeLifecycle lifecycle;
     private final Executor thread;
-    private final EvidenceQueue waiting; // gossip is not reliable, and others have what is dropped too
+    private final EvidenceQueue waiting;
+    private final EvidenceReminder reminder;
     private final ForkInquiry forks;
     private final Map<Hash, Evidence> kept = new LinkedHashMap<>(); // guarded by itself; oldest first
     private final Map<Guilt, Integer> guilt = new HashMap<>(); // guarded by kept; looked up, never iterated
@@ -93,7 +96,8 @@ public final class EvidencePool {
         this.peerNetwork = peerNetwork;
         this.lifecycle = lifecycle;
         this.thread = runtime.serial("evidence");
-        this.waiting = new EvidenceQueue(chain, thread, MAX_WAITING_KIB);
+        this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, thread);
+        this.reminder = new EvidenceReminder(runtime, thread, this::unpunished, this::pushToAll);
         this.forks = new ForkInquiry(
                 this,
                 chain,
@@ -299,18 +303,44 @@ public final class EvidencePool {
         remember(id, evidence);
         if (isProof(evidence)) { // else the engine has no judge, and peers would take it ill
             peerNetwork.publish(Topic.EVIDENCE, id, encoded.toArray());
+            remindOfUnpunished();
         }
     }
 
     /** A peer has connected; it may have missed what was spread before. */
     public void greet(NodeId peer) {
         List<Evidence> all = all();
-        if (judge == EvidenceVerifier.NONE) {
+        if (judge == EvidenceVerifier.NONE || all.isEmpty()) {
             return;
         }
-        for (Evidence evidence : all.subList(Math.max(0, all.size() - MAX_GREETING), all.size())) {
-            Bytes encoded = EvidenceCodec.encode(evidence);
-            peerNetwork.push(List.of(peer), Topic.EVIDENCE, EvidenceCodec.id(encoded), encoded.toArray());
+        all.subList(Math.max(0, all.size() - MAX_GREETING), all.size()).forEach(proof -> push(proof, List.of(peer)));
+        remindOfUnpunished();
+    }
+
+    /** A peer has left. */
+    public void disconnected(NodeId peer) {
+        waiting.disconnected(peer);
+        forks.disconnected(peer);
+    }
+
+    private void remindOfUnpunished() {
+        if (genesis.staking().isPresent()) {
+            reminder.plan();
         }
+    }
+
+    private List<Evidence> unpunished() {
+        return lifecycle.isAlive()
+                ? all().stream().filter(proof -> !isSpent(proof)).toList()
+                : List.of();
+    }
+
+    private void pushToAll(Evidence evidence) {
+        push(evidence, peerNetwork.peers().stream().map(PeerInfo::id).toList());
+    }
+
+    private void push(Evidence evidence, List<NodeId> peers) {
+        Bytes encoded = EvidenceCodec.encode(evidence);
+        peerNetwork.push(peers, Topic.EVIDENCE, EvidenceCodec.id(encoded), encoded.toArray());
     }
 }

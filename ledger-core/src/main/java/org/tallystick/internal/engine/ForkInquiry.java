@@ -48,6 +48,7 @@ public final class ForkInquiry {
     private final EvidenceVerifier judge;
     private final PeerNetwork peers;
     private final NodeRuntime runtime;
+    private final Executor thread;
     private final boolean hasStake;
     private final KeptCertificates kept;
     private final EvidenceQueue waiting;
@@ -69,8 +70,9 @@ public final class ForkInquiry {
         this.judge = judge;
         this.peers = peers;
         this.runtime = runtime;
+        this.thread = thread;
         this.kept = new KeptCertificates(chain, judge);
-        this.waiting = new EvidenceQueue(chain, thread, MAX_WAITING_KIB);
+        this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, this::runWhenOthersHaveATurn);
     }
 
     /** Whether a consensus message is one for {@link #received}. */
@@ -139,7 +141,23 @@ public final class ForkInquiry {
         });
     }
 
-    /** Counts a turn of a peer, and returns its number in the present window, from 1; or too many, if others took them. */
+    void disconnected(NodeId peer) {
+        waiting.disconnected(peer);
+    }
+
+    /** Runs a task for a node that is no validator, in the next window if those nodes have had all their turns in this one. */
+    private void runWhenOthersHaveATurn(Runnable task) {
+        thread.execute(() -> {
+            long rest = WINDOW_NANOS - (runtime.nanoTime() - windowStart);
+            if (turnsOfOthers < MAX_TURNS_OF_OTHERS || rest <= 0) {
+                task.run();
+            } else {
+                runtime.schedule(Duration.ofNanos(rest), () -> runWhenOthersHaveATurn(task));
+            }
+        });
+    }
+
+    /** Counts a turn of a peer, and returns its number in the present window, from 1. */
     private int turnOf(NodeId peer) {
         if (turns.isEmpty() || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
             windowStart = runtime.nanoTime();
@@ -147,9 +165,6 @@ public final class ForkInquiry {
             turnsOfOthers = 0;
         }
         if (!waiting.isValidator(peer) && turns.getOrDefault(peer, 0) < MAX_TURNS) {
-            if (turnsOfOthers == MAX_TURNS_OF_OTHERS) {
-                return Integer.MAX_VALUE;
-            }
             turnsOfOthers++;
         }
         return turns.merge(peer, 1, Integer::sum);

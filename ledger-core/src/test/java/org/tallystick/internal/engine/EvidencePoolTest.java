@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
@@ -35,6 +37,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -166,6 +169,61 @@ class EvidencePoolTest {
         assertThat(keeper.all()).containsExactly(proof);
     }
 
+    /** Some peers send all that is taken, before and after another sends one proof. */
+    private void assertNotCrowdedOut(NodeId witness, List<NodeId> hostile) {
+        Runnable flood = () -> hostile.forEach(peer -> {
+            for (int i = 0; i < 2 * EvidencePool.MAX; i++) {
+                keeper.offered(peer, Hash.ZERO, new byte[0]);
+            }
+        });
+        Evidence proof = evidence(GUILTY, "proven", 1);
+        flood.run();
+        keeper.offered(
+                witness, EvidenceCodec.id(proof), EvidenceCodec.encode(proof).toArray());
+        flood.run();
+        assertThat(scheduler.runUntil(() -> !keeper.all().isEmpty(), 1_000_000_000))
+                .isTrue();
+        assertThat(network.penalized).as("read before it").hasSizeLessThanOrEqualTo(hostile.size());
+    }
+
+    private static List<NodeId> nodes(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new NodeId(MockSigner.numbered(100 + i).publicKey()))
+                .toList();
+    }
+
+    @Test
+    void strangersKeepOutNoProofOfAnObserver() {
+        assertNotCrowdedOut(PEER, nodes(8));
+    }
+
+    @Test
+    void smallValidatorsKeepOutNoProofOfAnother() {
+        Genesis.Builder seats =
+                Genesis.builder("seats", "bft", Instant.EPOCH).validator(new Validator("large", GUILTY, PEER), 100);
+        for (int i = 0; i < 8; i++) {
+            seats.validator(
+                    new Validator("small" + i, MockSigner.numbered(200 + i).publicKey(), nodes(8).get(i)), 1);
+        }
+        reopenWith(seats.build());
+        assertNotCrowdedOut(PEER, nodes(8));
+    }
+
+    @Test
+    void onlyAProofThatWouldBurnStakeIsShownAgainAlsoAfterARestart() {
+        openWithStake();
+        Evidence convicting = evidence(GUILTY, "proven", 0);
+        offer(convicting);
+        offer(evidence(MockSigner.numbered(100).publicKey(), "proven", 0));
+        scheduler.run(EvidenceReminder.PAUSE.toNanos());
+        assertThat(network.pushed).containsExactly(EvidenceCodec.id(convicting));
+
+        keeper().greet(PEER);
+        network.pushed.clear();
+        scheduler.run(EvidenceReminder.PAUSE.plusSeconds(1).toNanos());
+        assertThat(network.pushed).as("by both pools").hasSize(2).containsOnly(EvidenceCodec.id(convicting));
+    }
+
     @Test
     void theProofsAgainstAWholeValidatorSetMayComeAtOnce() {
         for (int i = 0; i < EvidencePool.MAX; i++) {
@@ -231,12 +289,16 @@ class EvidencePoolTest {
     private void openWithStake() {
         AccountId owner = AccountCodec.idOf(GUILTY);
         Economy.Founder founder = new Economy.Founder(owner, StakingTerms.DEFAULT.minStake(), 0);
-        genesis = Genesis.builder("staked", "bft", Instant.EPOCH)
+        reopenWith(Genesis.builder("staked", "bft", Instant.EPOCH)
                 .validator(new Validator("guilty", GUILTY, PEER))
                 .governance(new Governance(List.of(new Governor("owner", owner, GUILTY)), 1, 1, 0))
                 .economy(Economy.of("STAKE", Map.of(owner, Amount.of(1)))
                         .withStaking(StakingTerms.DEFAULT, List.of(founder)))
-                .build();
+                .build());
+    }
+
+    private void reopenWith(Genesis other) {
+        genesis = other;
         store.close();
         storage = new InMemoryStorage();
         open();
@@ -286,6 +348,11 @@ class EvidencePoolTest {
         private final List<Hash> published = new ArrayList<>();
         private final List<Hash> pushed = new ArrayList<>();
         private final List<NodeId> penalized = new ArrayList<>();
+
+        @Override
+        public Collection<PeerInfo> peers() {
+            return List.of(new PeerInfo(PEER, "peer", true, 0, 0, 0));
+        }
 
         @Override
         public void publish(Topic topic, Hash id, byte[] payload) {

@@ -141,10 +141,32 @@ class ForkInquiryTest {
         show(1, "7 other");
         assertThat(sent).hasSize(65);
 
+        for (int i = 0; i < 1_000; i++) {
+            pool.disconnected(stranger(i));
+        }
         scheduler.run(10 * SECOND);
         pool.forks().received(stranger(0), question);
         scheduler.run(SECOND);
         assertThat(sent).hasSize(66);
+    }
+
+    @Test
+    void anObserverIsHeardInTheNextWindowWhenStrangersHaveTakenAllTurns() {
+        pool.forks().keep(new Effect.KeepCertificate(OWN, false));
+        for (int i = 0; i < 63 * 100; i++) {
+            pool.forks()
+                    .received(stranger(i % 63), ForkTestimony.of(1, List.of()).encode());
+        }
+        scheduler.run(SECOND);
+
+        pool.forks()
+                .received(
+                        stranger(63),
+                        ForkTestimony.of(0, List.of(Bytes.utf8("7 other"))).encode());
+        scheduler.run(10 * SECOND);
+
+        assertThat(pool.all()).hasSize(1);
+        assertThat(sent).hasSizeLessThanOrEqualTo(2 * 64);
     }
 
     @Test
