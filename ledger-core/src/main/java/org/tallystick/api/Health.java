@@ -75,7 +75,7 @@ public sealed interface Health {
 
     /**
      * A warning that has only a text: about a recovery that the node does not follow, calls that it has recently rejected for
-     * lack of room, a subscription, or {@linkplain LedgerService#warnings() a service} such as the gateway.
+     * lack of room, its validator's suspension or conviction, a subscription, or {@linkplain LedgerService#warnings() a service} such as the gateway.
      */
     record Notice(String suggestion) implements Warning {}
 

@@ -24,9 +24,6 @@ public final class GovernanceState {
     /** The key of the last change that was decided. */
     public static final Bytes SCHEDULED = TABLES.scheduled.stateKey();
 
-    /** The key of the configuration that was decided last. */
-    public static final Bytes DECIDED = TABLES.decided.stateKey();
-
     /** The key of the voting powers of the configurations. */
     public static final Bytes POWERS = StoredPowers.KEY;
 

@@ -20,9 +20,6 @@ public final class QuotaState {
     /** The first byte of every key in the table of use. */
     private static final int USAGE_TABLE = TABLES.usage.stateKey(Payer.of("")).get(0);
 
-    /** The key of the {@link Directory}, which says among how many organisations room is shared. */
-    public static final Bytes DIRECTORY = TABLES.directory.stateKey();
-
     private QuotaState() {}
 
     /** The quotas of all organisations, each as of its last transaction. */

@@ -1,6 +1,7 @@
 package org.tallystick.contract.registry;
 
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,23 +100,32 @@ public final class RegistryState {
         return TABLES.codec().encode(call);
     }
 
+    /** How far each coming version has got. */
+    public static Map<Release, Progress> coming(StateReader state) {
+        Map<Release, Progress> coming = new LinkedHashMap<>();
+        versions(state).coming().forEach(release -> coming.put(release, progress(state, release.name())));
+        return coming;
+    }
+
     /**
      * Whether a call is an announcement by which a validator changes the progress of a coming version. It has no bytes
      * of the validator's choice, and a validator can make only a few for each version.
+     *
+     * @param coming as {@link #coming} gives it
      */
-    public static boolean isNews(StateReader state, PublicKey key, Bytes call) {
+    public static boolean isNews(Map<Release, Progress> coming, PublicKey key, Bytes call) {
         try {
-            return TABLES.codec().call(call) instanceof Announce announce && isNews(state, key, announce);
+            return TABLES.codec().call(call) instanceof Announce announce && isNews(coming, key, announce);
         } catch (MalformedException e) {
             return false;
         }
     }
 
-    private static boolean isNews(StateReader state, PublicKey key, Announce announce) {
-        if (!versions(state).coming().contains(announce.release())) {
+    private static boolean isNews(Map<Release, Progress> coming, PublicKey key, Announce announce) {
+        Progress before = coming.get(announce.release());
+        if (before == null) {
             return false;
         }
-        Progress before = progress(state, announce.release().name());
         boolean isCarrier = before.carriers().contains(key);
         return announce.carries() ? !isCarrier : isCarrier && before.mayWithdraw(key);
     }

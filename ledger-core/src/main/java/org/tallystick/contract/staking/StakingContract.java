@@ -8,6 +8,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.contract.SystemContext;
@@ -142,15 +143,16 @@ public final class StakingContract extends StakingRecords {
         return rounds.attestation(state, inForce, key);
     }
 
-    /** Whether an account is that of the voting key of a candidate which the latest round has called. */
-    public boolean isCalled(StateReader state, AccountId account) {
+    /** The accounts of the voting keys of the candidates which the latest round has called. */
+    public List<AccountId> calledAccounts(StateReader state) {
         return tables.round().get(state).map(Round::called).orElse(List.of()).stream()
-                .anyMatch(key -> AccountCodec.idOf(key).equals(account));
+                .map(AccountCodec::idOf)
+                .toList();
     }
 
-    /** The node that is registered with a voting key. */
-    public Optional<NodeId> nodeOf(StateReader state, PublicKey key) {
-        return roll.withKey(state, key).map(found -> found.value().validator().node());
+    /** The candidate that is registered with a voting key. */
+    public Optional<Candidate> candidateWith(StateReader state, PublicKey key) {
+        return roll.withKey(state, key).map(StateMap.Entry::value);
     }
 
     /** Whether a node key is registered for a candidate that can be elected. */

@@ -21,7 +21,7 @@ import org.tallystick.model.TransactionSignature;
 
 /**
  * Whether a transaction may stand at a place in the chain: its time, its lane, its sequence number, its signers. The
- * signatures themselves need no state and are checked elsewhere. Stateless, safe for use by several threads.
+ * signatures themselves need no state and are checked elsewhere. Safe for use by several threads.
  */
 public final class AccountValidator {
     /** Why a transaction may not be included, with the numbers that show it. */
@@ -79,6 +79,7 @@ public final class AccountValidator {
 
     private final Supplier<Parameters> settings;
     private final boolean membersOnly;
+    private final PrivilegedSenders privileged = new PrivilegedSenders();
 
     /** With fixed settings. */
     public AccountValidator(Parameters parameters) {
@@ -134,7 +135,7 @@ public final class AccountValidator {
                     : checkSigners(body.feePayer(), transaction.sponsorWitnesses(), state);
         }
         if (found == null && membersOnly) {
-            return AdmissionRules.denial(body, state).map(Violation.NotAdmitted::new);
+            return AdmissionRules.denial(body, state, privileged).map(Violation.NotAdmitted::new);
         }
         return Optional.ofNullable(found);
     }

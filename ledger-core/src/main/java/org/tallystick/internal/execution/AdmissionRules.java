@@ -1,15 +1,12 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
@@ -35,16 +32,16 @@ final class AdmissionRules {
     private AdmissionRules() {}
 
     /** Why the sender may not write this transaction; empty if it may. */
-    static Optional<String> denial(Transaction body, StateReads state) {
+    static Optional<String> denial(Transaction body, StateReads state, PrivilegedSenders privileged) {
         if (Payers.isUpload(body)) {
-            boolean isAllowed =
-                    isGovernor(body.sender(), state) && body.attachments().isEmpty();
+            boolean isAllowed = privileged.isGovernor(body.sender(), state)
+                    && body.attachments().isEmpty();
             return isAllowed ? Optional.empty() : Optional.of("only governors upload code, without attachments");
         }
         if (body.contract().equals(RegistryContract.ID)) {
-            return isAnnouncement(body, state) ? unfitForSingleUse(body) : Optional.of(NO_ANNOUNCEMENT);
+            return privileged.announcesNews(body, state) ? unfitForSingleUse(body) : Optional.of(NO_ANNOUNCEMENT);
         }
-        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isDuty(body, state))) {
+        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isDuty(body, state, privileged))) {
             return Optional.empty();
         }
         if (isObjection(body, state)) {
@@ -87,25 +84,11 @@ final class AdmissionRules {
         return Optional.empty();
     }
 
-    private static boolean isAnnouncement(Transaction body, StateReads state) {
-        return GovernanceState.decided(state.of(GovernanceContract.ID))
-                .flatMap(config -> RegistryState.votingKey(config.validators(), body.sender()))
-                .filter(key -> RegistryState.isNews(state.of(RegistryContract.ID), key, body.call()))
-                .isPresent();
-    }
-
-    private static boolean isGovernor(AccountId account, StateReads state) {
-        return GovernanceState.governance(state.of(GovernanceContract.ID))
-                .find(account)
-                .isPresent();
-    }
-
-    private static boolean isDuty(Transaction body, StateReads state) {
+    private static boolean isDuty(Transaction body, StateReads state, PrivilegedSenders privileged) {
         if (body.contract().equals(GovernanceContract.ID)) {
-            return isGovernor(body.sender(), state);
+            return privileged.isGovernor(body.sender(), state);
         }
         return body.contract().equals(AttachmentsContract.ID)
-                && MembersState.directory(state.of(MembersContract.ID)).nodes().stream()
-                        .anyMatch(node -> AccountCodec.idOf(node.key()).equals(body.sender()));
+                && privileged.roster(state).nodes().containsKey(body.sender());
     }
 }

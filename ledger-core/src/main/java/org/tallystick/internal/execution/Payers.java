@@ -2,14 +2,11 @@ package org.tallystick.internal.execution;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
@@ -17,8 +14,6 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.members.Payer;
@@ -27,6 +22,7 @@ import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.internal.execution.PrivilegedSenders.Roster;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -76,14 +72,11 @@ public final class Payers {
 
     private static final List<Bytes> ATTESTATION = List.of(Bytes.utf8("Attest\0"));
 
-    /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
-    private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
-
     private final Supplier<ContractSet> contracts;
     private final boolean hasMembers;
     private final Optional<FeeRules> fees;
-    private final ValidatorAccounts validators = new ValidatorAccounts();
-    private volatile Roster roster = new Roster(null, 1, Map.of(), Map.of());
+    private final PrivilegedSenders privileged = new PrivilegedSenders();
+    private volatile Roster lastRoster = new Roster(1, Map.of(), Map.of());
 
     /** With the contracts in force; {@code hasMembers} for a closed or hybrid network. */
     public Payers(Supplier<ContractSet> contracts, boolean hasMembers) {
@@ -151,7 +144,7 @@ public final class Payers {
 
     /** The organisation that runs a node, or null, by the state that was last asked about; so it never reads the store. */
     public String lastKnownOrganisationOf(NodeId node) {
-        return roster.peers().get(node);
+        return lastRoster.peers().get(node);
     }
 
     /** The payer of a transaction while its reserved room lasts. Reads no state for ordinary calls without members. */
@@ -210,7 +203,7 @@ public final class Payers {
             if (isUpload(body)) {
                 return isGovernor(body.sender(), state) ? alone(Purpose.CODE, body) : Optional.empty();
             }
-            return isValidator(body.sender(), state) ? alone(Purpose.NODES, body) : Optional.empty();
+            return privileged.isValidator(body.sender(), state) ? alone(Purpose.NODES, body) : Optional.empty();
         } else if (contract.equals(AccessContract.ID) && isOneOf(STOP_CALLS, body.call())) {
             return hasMembers
                     ? byRole(Purpose.STOP, AccessContract.STOPPER, body, state, time)
@@ -236,21 +229,13 @@ public final class Payers {
     }
 
     private boolean isGovernor(AccountId sender, StateReads state) {
-        return contracts.get().has(GovernanceContract.ID)
-                && GovernanceState.governance(state.of(GovernanceContract.ID))
-                        .find(sender)
-                        .isPresent();
-    }
-
-    private boolean isValidator(AccountId sender, StateReads state) {
-        return validators.contains(state.of(GovernanceContract.ID), sender);
+        return contracts.get().has(GovernanceContract.ID) && privileged.isGovernor(sender, state);
     }
 
     /** A candidate that a round has called attests too, before it has a seat; it has no other duty. */
     private boolean owesDuty(Transaction body, StateReads state) {
-        return isValidator(body.sender(), state)
-                || (isAttestation(body)
-                        && BuiltInContracts.STAKING.isCalled(state.of(Genesis.STAKING_CONTRACT), body.sender()));
+        return privileged.isValidator(body.sender(), state)
+                || (isAttestation(body) && privileged.isCalled(body.sender(), state));
     }
 
     /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */
@@ -309,26 +294,11 @@ public final class Payers {
     }
 
     private Roster roster(StateReads state) {
-        Roster known = roster;
         if (!hasMembers) {
-            return known;
+            return lastRoster;
         }
-        Optional<Bytes> encoded = state.of(MembersContract.ID).get(QuotaState.DIRECTORY);
-        if (Objects.equals(known.encoded(), encoded.orElse(null))) {
-            return known;
-        }
-        Directory directory = MembersState.directory(key -> encoded); // a second read might find a later one
-        Map<NodeId, String> peers = new HashMap<>();
-        Map<AccountId, String> nodes = new HashMap<>();
-        for (Directory.Organisation organisation : directory.organisations()) {
-            for (NodeId node : organisation.nodes()) {
-                peers.put(node, organisation.name());
-                nodes.put(AccountCodec.idOf(node.key()), organisation.name());
-            }
-        }
-        known = new Roster(
-                encoded.orElse(null), Math.max(1, directory.organisations().size()), peers, nodes);
-        roster = known;
+        Roster known = privileged.roster(state);
+        lastRoster = known;
         return known;
     }
 }

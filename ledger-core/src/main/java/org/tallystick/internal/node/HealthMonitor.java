@@ -36,6 +36,7 @@ import org.tallystick.spi.transport.MessageKind;
  * Derives the health of a node from its parts, and sends its status to peers. Safe for use by several threads; never
  * blocks.
  *
+ * @param stakeWarnings as {@link StakingDuties} found them last
  * @param told what peers were told last
  */
 record HealthMonitor(
@@ -52,6 +53,7 @@ record HealthMonitor(
         RecoveryConsent recoveries,
         ReleaseWatch releases,
         ChainProgress blocks,
+        AtomicReference<List<Health.Warning>> stakeWarnings,
         AtomicReference<byte[]> told) {
     private static final long ROUND_MS = 500;
 
@@ -237,6 +239,7 @@ record HealthMonitor(
             warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
         }
         warnings.addAll(releases.lacks());
+        warnings.addAll(stakeWarnings.get());
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum works, but a peer has followed the "

@@ -186,9 +186,8 @@ public final class NodeFactory {
                 .<Signer>map(key -> new PatientSigner(key, lifecycle))
                 .toList();
         EngineContext context = new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys);
-        CheckpointGate gate =
-                new CheckpointGate(config.engine().create(context), syncLimits().checkpointHeight());
-        driver = new ConsensusDriver(gate, runtime, lifecycle);
+        long height = syncLimits().checkpointHeight();
+        driver = new ConsensusDriver(new CheckpointGate(config.engine().create(context), height), runtime, lifecycle);
     }
 
     private void admitTransactions() {
@@ -345,6 +344,7 @@ public final class NodeFactory {
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new ChainProgress(chain.head().height()),
+                new AtomicReference<>(List.of()),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
                 lifecycle,
@@ -467,7 +467,7 @@ public final class NodeFactory {
                 new CallbackDispatcher(owner.callbacks()),
                 changes);
         parts.takeCare();
-        StakingDuties.start(parts, driver::status);
+        StakingDuties.start(parts);
         if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }

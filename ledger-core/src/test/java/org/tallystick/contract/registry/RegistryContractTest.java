@@ -186,12 +186,14 @@ class RegistryContractTest extends GovernedBench {
         bench.call(assen, announce);
 
         assertThat(isNews(announce)).isFalse();
-        assertThat(RegistryState.isNews(state(), key("assen votes"), Bytes.utf8("no call")))
+        assertThat(RegistryState.isNews(RegistryState.coming(state()), key("assen votes"), Bytes.utf8("no call")))
                 .isFalse();
     }
 
     private boolean isNews(Announce ofAssen) {
         return RegistryState.isNews(
-                state(), key("assen votes"), REGISTRY.codec().encode(ofAssen));
+                RegistryState.coming(state()),
+                key("assen votes"),
+                REGISTRY.codec().encode(ofAssen));
     }
 }

@@ -82,7 +82,7 @@ import org.tallystick.testkit.MockVerifier;
  * A ledger with stake, in memory, under the real execution with fees and epochs. Each call is a block, a millisecond after
  * the one before. Candidates and other accounts are known by numbers; the founders come first.
  */
-final class StakedChain {
+public final class StakedChain {
     static final StakingTerms TERMS = new StakingTerms(
             5, Amount.of(1_000), Duration.ofHours(1), Duration.ofMinutes(1), Duration.ofSeconds(10), 3, 10);
     static final int ACCOUNTS = 12;
@@ -114,7 +114,7 @@ final class StakedChain {
     private final int candidates;
 
     /** With four founders of equal stake. */
-    StakedChain() {
+    public StakedChain() {
         this(TERMS, STAKE, STAKE, STAKE, STAKE);
     }
 
@@ -147,7 +147,7 @@ final class StakedChain {
         return MockSigner.numbered(number);
     }
 
-    static AccountId id(int number) {
+    public static AccountId id(int number) {
         return AccountCodec.idOf(account(number).publicKey());
     }
 
@@ -163,7 +163,7 @@ final class StakedChain {
         return "v" + number;
     }
 
-    static Validator validator(int number) {
+    public static Validator validator(int number) {
         return new Validator(
                 name(number),
                 votingKey(number).publicKey(),
@@ -178,12 +178,12 @@ final class StakedChain {
     }
 
     /** Makes a paid call that must succeed. */
-    void call(int sender, Call<?> call) {
+    public void call(int sender, Call<?> call) {
         assertThat(offer(sender, call)).as("%s", call).isEqualTo("done");
     }
 
     /** Makes a call as a node does, without a fee. */
-    String asNode(int candidate, Call<?> call) {
+    public String asNode(int candidate, Call<?> call) {
         return execute(votingKey(candidate), call, Optional.empty());
     }
 
@@ -251,11 +251,11 @@ final class StakedChain {
                 chainId, id(number), name, votingKey(number), nodeKey(number), COMMISSION, Amount.of(stake));
     }
 
-    void register(int number, long stake) {
+    public void register(int number, long stake) {
         call(number, registration(number, name(number), stake));
     }
 
-    void bond(int delegator, int candidate, long amount) {
+    public void bond(int delegator, int candidate, long amount) {
         call(delegator, new Bond(id(candidate), Amount.of(amount)));
     }
 
@@ -263,12 +263,12 @@ final class StakedChain {
         call(delegator, new Unbond(id(candidate), Amount.of(shares)));
     }
 
-    Evidence evidence(int candidate, long epoch) {
+    public Evidence evidence(int candidate, long epoch) {
         return Evidence.of(
                 chainId, "bft", epoch, validator(candidate).key(), TRUE, Bytes.utf8("yes"), Bytes.utf8("no " + height));
     }
 
-    String report(Evidence evidence) {
+    public String report(Evidence evidence) {
         return offer(GOVERNOR, new Report(EvidenceCodec.encode(evidence)));
     }
 
@@ -296,12 +296,12 @@ final class StakedChain {
     }
 
     /** Makes the due step from the node of a validator. */
-    void takeStep() {
+    public void takeStep() {
         int first = numberOf(validators().get(0));
         assertThat(asNode(first, step().orElseThrow())).isEqualTo("done");
     }
 
-    void sign(int candidate) {
+    public void sign(int candidate) {
         attestation(candidate)
                 .ifPresent(call -> assertThat(asNode(candidate, call)).isEqualTo("done"));
     }
@@ -318,7 +318,7 @@ final class StakedChain {
     }
 
     /** Holds rounds until none is due. */
-    void settle(Integer... absent) {
+    public void settle(Integer... absent) {
         for (int rounds = 0; !query(new Overview()).settled(); rounds++) {
             assertThat(rounds).as("rounds").isLessThan(20);
             round(absent);
@@ -333,7 +333,7 @@ final class StakedChain {
         config = next;
     }
 
-    void advance(Duration time) {
+    public void advance(Duration time) {
         now = now.plus(time);
     }
 
@@ -347,7 +347,7 @@ final class StakedChain {
         }
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 
@@ -355,11 +355,11 @@ final class StakedChain {
         return receipt;
     }
 
-    StakingTerms terms() {
+    public StakingTerms terms() {
         return genesis.staking().orElseThrow().terms();
     }
 
-    LedgerConfig config() {
+    public LedgerConfig config() {
         return config;
     }
 
@@ -410,6 +410,10 @@ final class StakedChain {
 
     StakingContract contract() {
         return STAKING;
+    }
+
+    public StateReads state() {
+        return reads;
     }
 
     StateReader staking() {

@@ -1,0 +1,100 @@
+package org.tallystick.internal.execution;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.Directory;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryContract.Progress;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governor;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
+
+/**
+ * Knows the accounts that have an exemption or reserved room by standing in a list: governors, validators, called candidates and
+ * admitted nodes. Any stranger can make a node ask, in any name, before a signature is checked. So each list is decoded only when
+ * it has changed. Safe for use by several threads.
+ */
+final class PrivilegedSenders {
+    /** The number of organisations, and the organisation of each node and of each node's account. */
+    record Roster(int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
+
+    private final StateMemo<Set<AccountId>> governors =
+            new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::governorsIn);
+    private final StateMemo<Map<AccountId, PublicKey>> validators =
+            new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::validatorsIn);
+    private final StateMemo<List<AccountId>> called =
+            new StateMemo<>(Genesis.STAKING_CONTRACT, BuiltInContracts.STAKING::calledAccounts);
+    private final StateMemo<Roster> roster = new StateMemo<>(MembersContract.ID, PrivilegedSenders::rosterIn);
+    private final StateMemo<Map<Release, Progress>> coming =
+            new StateMemo<>(RegistryContract.ID, RegistryState::coming);
+
+    /** Only for a ledger with governors. */
+    boolean isGovernor(AccountId account, StateReads state) {
+        return governors.in(state).contains(account);
+    }
+
+    /** Whether an account is that of a voting key in the configuration that was decided last. False without governors. */
+    boolean isValidator(AccountId account, StateReads state) {
+        return validators.in(state).containsKey(account);
+    }
+
+    /** Whether an account is that of the voting key of a candidate which the latest round has called. */
+    boolean isCalled(AccountId account, StateReads state) {
+        return called.in(state).contains(account);
+    }
+
+    /** Whether a call of the registry is a validator's announcement that changes the progress of a coming version. */
+    boolean announcesNews(Transaction body, StateReads state) {
+        return Optional.ofNullable(validators.in(state).get(body.sender()))
+                .filter(key -> RegistryState.isNews(coming.in(state), key, body.call()))
+                .isPresent();
+    }
+
+    Roster roster(StateReads state) {
+        return roster.in(state);
+    }
+
+    private static Set<AccountId> governorsIn(StateReader governance) {
+        return GovernanceState.governance(governance).governors().stream()
+                .map(Governor::account)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static Map<AccountId, PublicKey> validatorsIn(StateReader governance) {
+        StateReader withoutPowers = key -> Optional.empty();
+        return GovernanceState.decided(governance, withoutPowers).stream()
+                .flatMap(config -> config.validators().validators().stream())
+                .map(Validator::key)
+                .collect(Collectors.toUnmodifiableMap(AccountCodec::idOf, key -> key));
+    }
+
+    private static Roster rosterIn(StateReader members) {
+        Directory directory = MembersState.directory(members);
+        Map<NodeId, String> peers = new HashMap<>();
+        Map<AccountId, String> nodes = new HashMap<>();
+        for (Directory.Organisation organisation : directory.organisations()) {
+            for (NodeId node : organisation.nodes()) {
+                peers.put(node, organisation.name());
+                nodes.put(AccountCodec.idOf(node.key()), organisation.name());
+            }
+        }
+        return new Roster(Math.max(1, directory.organisations().size()), peers, nodes);
+    }
+}

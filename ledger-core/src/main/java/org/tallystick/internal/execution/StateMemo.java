@@ -1,0 +1,51 @@
+package org.tallystick.internal.execution;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.contract.StateReader;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+
+/**
+ * A value that follows from a few rows of one contract. It is derived again only when one of those rows has changed, so asking
+ * costs their reads and no decoding. Safe for use by several threads.
+ */
+final class StateMemo<T> {
+    private record Row(Bytes key, Optional<Bytes> value) {}
+
+    private record Derived<T>(List<Row> rows, T value) {}
+
+    private final ContractId contract;
+    private final Function<StateReader, T> derive;
+    private volatile Derived<T> last; // null until it is asked
+
+    /** @param derive depends only on the rows that it reads by their keys */
+    StateMemo(ContractId contract, Function<StateReader, T> derive) {
+        this.contract = contract;
+        this.derive = derive;
+    }
+
+    /** The value as of a state, which may be older than the one asked about before. */
+    T in(StateReads state) {
+        StateReader reader = state.of(contract);
+        Derived<T> known = last;
+        if (known == null || !isCurrent(known.rows(), reader)) {
+            List<Row> rows = new ArrayList<>();
+            T value = derive.apply(key -> {
+                Optional<Bytes> found = reader.get(key);
+                rows.add(new Row(key, found));
+                return found;
+            });
+            known = new Derived<>(rows, value);
+            last = known;
+        }
+        return known.value();
+    }
+
+    private static boolean isCurrent(List<Row> rows, StateReader reader) {
+        return rows.stream().allMatch(row -> reader.get(row.key()).equals(row.value()));
+    }
+}

@@ -1,0 +1,159 @@
+package org.tallystick.internal.node;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.tallystick.api.Health;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.contract.staking.StakingRecords.Candidate;
+import org.tallystick.contract.staking.StakingRecords.Report;
+import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.TokenBalances;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Evidence;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.consensus.EngineStatus.Role;
+
+/** Decides which call of the contract {@code staking} a node owes, and what its operator must do. For one thread at a time. */
+final class StakingAgenda {
+    /** Evidence that convicts of nothing new is looked at again after this time, as a recovery may not be noted yet. */
+    static final long REVIEW_MS = 60_000;
+
+    private static final StakingContract STAKING = BuiltInContracts.STAKING;
+
+    /**
+     * What the node knows at one moment.
+     *
+     * @param config in force after the block of the state
+     * @param evidence all that the node holds
+     * @param now the ledger's time
+     * @param steadyMs the present on a clock that never jumps
+     */
+    record Situation(
+            StateReads state,
+            LedgerConfig config,
+            EngineStatus engine,
+            List<Evidence> evidence,
+            Instant now,
+            long steadyMs) {
+        StateReader staking() {
+            return state.of(StakingContract.ID);
+        }
+    }
+
+    private final NodeId self;
+    private final LongFunction<Optional<LedgerConfig>> configOfEpoch;
+    private final Turns<Call<Void>> turns = new Turns<>();
+    private final Set<Evidence> settled = new HashSet<>();
+    private long settledSince;
+
+    StakingAgenda(NodeId self, LongFunction<Optional<LedgerConfig>> configOfEpoch) {
+        this.self = self;
+        this.configOfEpoch = configOfEpoch;
+    }
+
+    /** The call to send next from the account of one of the node's voting keys. Signing a round goes before all else. */
+    Optional<Call<Void>> nextCall(Situation situation, PublicKey key) {
+        return attestation(situation, key).or(() -> sharedDuty(situation, key));
+    }
+
+    /** Why the candidate with a voting key cannot be elected, and what to do. */
+    static Optional<Health.Warning> warning(StateReads state, PublicKey key) {
+        return STAKING.candidateWith(state.of(StakingContract.ID), key)
+                .flatMap(StakingAgenda::advice)
+                .map(Health.Notice::new);
+    }
+
+    private static Optional<String> advice(Candidate candidate) {
+        String subject = "This node's validator " + candidate.validator().name();
+        return switch (candidate.standing()) {
+            case GOOD, RETIRED -> Optional.empty(); // a retired one has taken its stake away itself
+            case SUSPENDED ->
+                Optional.of(
+                        subject + " is suspended, since it has missed too many rounds of staking in a row. It is not"
+                                + " elected, and has lost no stake. Check that this node stays connected to the validators, then"
+                                + " run \"tallystick stake resume\" with the operator's account.");
+            case CONVICTED ->
+                Optional.of(
+                        subject + " is convicted, since its voting key has signed conflicting votes. Stake was burned,"
+                                + " and it is never elected again. Find out who else has the key, and take out what is left with"
+                                + " \"tallystick stake unbond\". To validate again, register another account with new keys.");
+        };
+    }
+
+    /** A validator signs only while it votes, and a candidate only if it would vote from the start of the next epoch. */
+    private Optional<Call<Void>> attestation(Situation situation, PublicKey key) {
+        ValidatorSet inForce = situation.config().validators();
+        return STAKING.attestation(situation.staking(), inForce, key)
+                .filter(due -> inForce.indexOf(key).isPresent()
+                        ? seatOf(key, inForce).isPresent() && situation.engine().role() == Role.VALIDATOR
+                        : situation.engine().votesNext() && isRegisteredHere(situation, key))
+                .map(due -> due);
+    }
+
+    private boolean isRegisteredHere(Situation situation, PublicKey key) {
+        return STAKING.candidateWith(situation.staking(), key)
+                .filter(candidate -> candidate.validator().node().equals(self))
+                .isPresent();
+    }
+
+    private OptionalInt seatOf(PublicKey key, ValidatorSet inForce) {
+        OptionalInt seat = inForce.indexOf(self);
+        return seat.equals(inForce.indexOf(key)) ? seat : OptionalInt.empty();
+    }
+
+    /** A call that one validator makes for all: each waits a view timeout for every validator before it. */
+    private Optional<Call<Void>> sharedDuty(Situation situation, PublicKey key) {
+        LedgerConfig config = situation.config();
+        OptionalInt seat = seatOf(key, config.validators());
+        if (seat.isEmpty()) {
+            return Optional.empty();
+        }
+        StateReads state = situation.state();
+        Amount fees = TokenBalances.of(state).get(state, FeesContract.ACCOUNT);
+        List<Call<Void>> due = new ArrayList<>();
+        report(situation, key).ifPresent(due::add);
+        STAKING.roundStep(situation.staking(), config.validators(), fees, situation.now())
+                .ifPresent(due::add);
+        long waitMs = (long) seat.getAsInt() * config.parameters().viewTimeoutMs();
+        return turns.firstToHaveWaited(due, waitMs, situation.steadyMs());
+    }
+
+    private Optional<Call<Void>> report(Situation situation, PublicKey own) {
+        if (situation.steadyMs() - settledSince > REVIEW_MS) {
+            settled.clear();
+            settledSince = situation.steadyMs();
+        }
+        for (Evidence evidence : situation.evidence()) {
+            if (!settled.contains(evidence) && !evidence.validator().equals(own)) {
+                if (wouldConvict(situation, evidence)) {
+                    return Optional.of(new Report(EvidenceCodec.encode(evidence)));
+                }
+                settled.add(evidence);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean wouldConvict(Situation situation, Evidence evidence) {
+        return configOfEpoch
+                .apply(evidence.epoch())
+                .filter(config ->
+                        STAKING.wouldConvict(situation.staking(), evidence, config.validators(), situation.now()))
+                .isPresent();
+    }
+}
