@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.ProposedBlock;
@@ -66,6 +67,20 @@ class BftEvidenceTest {
         assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, forged)))
                 .as("a signature of another's")
                 .isFalse();
+    }
+
+    /** An honest validator signs both if the first view is nullified, so a rule against it would burn honest stake. */
+    @Test
+    void twoFinalizationsOfOneHeightInDifferentViewsConvictNoSigner() {
+        Bytes real = probe.codec.encode(probe.certificate(Probe.finalize(1, blockA), 0, 1, 2));
+        Bytes sameView = probe.codec.encode(probe.certificate(Probe.finalize(1, blockB), 0, 1, 2));
+        Bytes laterView = probe.codec.encode(probe.certificate(Probe.finalize(2, blockB), 0, 1, 2));
+
+        assertThat(judge.conflicts(Probe.CHAIN, probe.validators, real, sameView))
+                .hasSize(3)
+                .allMatch(this::proves);
+        assertThat(judge.conflicts(Probe.CHAIN, probe.validators, real, laterView))
+                .isEmpty();
     }
 
     @Test

@@ -229,8 +229,14 @@ class StakedClusterTest {
         assertThat(profile(0).stake()).isEqualTo(Amount.of(11 * STAKE));
 
         cluster.start(0);
+        await(() -> healthOf(0).contains("is suspended"));
         asOperator(0, new Resume());
         await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 11L)));
+        assertThat(healthOf(0)).doesNotContain("is suspended");
+    }
+
+    private String healthOf(int machine) {
+        return cluster.machine(machine).ledger().health().describe();
     }
 
     @Test
