@@ -74,6 +74,9 @@ public interface LedgerState {
     /** The keys of an account; empty when it has only its first one. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
 
+    /** As {@link #keys}, but {@linkplain #queryHere(ContractId, Bytes) on the calling thread}. */
+    Optional<AccountRecord> keysHere(AccountId account);
+
     /**
      * The codec of the contract that a call, query or event belongs to.
      *

@@ -88,6 +88,13 @@ final class NodeState implements LedgerState {
     }
 
     @Override
+    public Optional<AccountRecord> keysHere(AccountId account) {
+        NodeParts node = owner.node();
+        return node.reads()
+                .askHere(() -> node.queries().readHere(() -> node.queries().keysOf(account)));
+    }
+
+    @Override
     public ContractCodec codec(Class<?> type) {
         return schemas.requireAgreement(
                 owner.node().chain(), owner.code().hostCopies().codec(type));

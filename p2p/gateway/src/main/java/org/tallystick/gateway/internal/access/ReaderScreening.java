@@ -2,8 +2,12 @@ package org.tallystick.gateway.internal.access;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.ReaderStatement;
@@ -11,6 +15,8 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.FairWorker;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
@@ -22,8 +28,9 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * Thread-safe, and never blocks its caller.
  *
  * <p>The first signature is checked on the port's worker, at the cost of the client's address. For an absent ledger it is checked
- * against a random chain id, so the work and the charge are the same. Only a client that has the real chain id reaches the ledger,
- * and {@link #REFUSAL_TIME} covers the time that the ledger then takes.
+ * against a random chain id, so the work and the charge are the same. For a client that has the real chain id, a thread
+ * of the port then looks the account up in the ledger's state; {@link #REFUSAL_TIME} covers that. Only a client with a key of a known
+ * account reaches the ledger's own threads and queues, whose delay would show it.
  */
 public final class ReaderScreening {
     /** A statement that needed a check is refused this long after it came, or later if the port is busy. */
@@ -33,14 +40,20 @@ public final class ReaderScreening {
     private final SignatureVerifier verifier;
     private final Duration patience;
     private final FairWorker worker;
+    private final Executor lookUpThreads;
+    private final WorkBudgets lookUpBudgets;
+    private final Map<Hash, FairWorker> lookUps = new HashMap<>(); // by chain id, while they have work; guarded by this
     private final Hash chainIdOfAbsent = randomHash();
 
-    /** A ledger that shows itself only to its readers. Its methods never block. */
+    /** A ledger that shows itself only to its readers. Only {@link #mayKnow} blocks. */
     public interface HiddenLedger {
         Hash chainId();
 
         /** Whether it has accepted the statement of a request before, and its account was known at the last check. */
         boolean remembers(GatewayRequest head);
+
+        /** False if {@link #knows} would not be true. It waits for the disk, but not for the ledger's threads. */
+        boolean mayKnow(GatewayRequest head, ReaderStatement statement);
 
         /** Whether the account of a request is a member, or may read what it asks for. Fails for a bad statement. */
         CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress);
@@ -52,6 +65,9 @@ public final class ReaderScreening {
         this.runtime = runtime;
         this.patience = patience;
         this.worker = new FairWorker("sign-ins", runtime, budgets, Readers.MAX_CHARGE_PER_CHECK);
+        this.lookUpThreads = runtime.callbacks("look-ups");
+        // A charge would show the ledger. Each look-up follows a signature check, which has been paid for.
+        this.lookUpBudgets = new WorkBudgets(Integer.MAX_VALUE, runtime::nanoTime);
     }
 
     private static Hash randomHash() {
@@ -107,16 +123,36 @@ public final class ReaderScreening {
                         () -> StatementVerifier.hasFirstSignatureFor(
                                 verifier, chainId, statement, head.gatewayAddresses()))
                 .thenCompose(isSigned -> isSigned && ledger.isPresent()
-                        ? ask(ledger.get(), head, progress)
+                        ? ask(ledger.get(), head, statement, progress)
                         : CompletableFuture.completedFuture(false))
                 .exceptionally(fault -> false)
                 .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : refuseAt(refuseAtNanos));
     }
 
-    private CompletableFuture<Boolean> ask(HiddenLedger ledger, GatewayRequest head, RequestProgress progress) {
-        CompletableFuture<Boolean> answer = ledger.knows(head, progress);
+    private CompletableFuture<Boolean> ask(
+            HiddenLedger ledger, GatewayRequest head, ReaderStatement statement, RequestProgress progress) {
+        CompletableFuture<Boolean> answer = progress.queue(
+                        lookUpsOf(ledger.chainId()), head.address(), () -> ledger.mayKnow(head, statement))
+                .thenCompose(
+                        mayKnow -> mayKnow ? ledger.knows(head, progress) : CompletableFuture.completedFuture(false));
         NodeRuntime.Scheduled giveUp = runtime.schedule(patience, () -> answer.complete(false));
         return answer.whenComplete((isKnown, fault) -> giveUp.cancel());
+    }
+
+    /** A ledger has one look-up at a time, so a disk that hangs holds one thread, and no other ledger. */
+    private JobQueue lookUpsOf(Hash chainId) {
+        return new JobQueue() {
+            @Override
+            public <T> CompletableFuture<T> submit(GatewayPayer payer, Supplier<T> work) {
+                return lookUp(chainId, payer, work);
+            }
+        };
+    }
+
+    private synchronized <T> CompletableFuture<T> lookUp(Hash chainId, GatewayPayer payer, Supplier<T> work) {
+        lookUps.values().removeIf(FairWorker::isIdle);
+        return lookUps.computeIfAbsent(chainId, absent -> FairWorker.borrowing(lookUpThreads, runtime, lookUpBudgets))
+                .submit(payer, work);
     }
 
     private CompletableFuture<Boolean> refuseAt(long nanos) {

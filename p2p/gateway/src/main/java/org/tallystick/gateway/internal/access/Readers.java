@@ -126,6 +126,15 @@ public final class Readers implements RequestAuthorizer {
                 .thenApply(decision -> decision.payer().isPresent());
     }
 
+    /**
+     * Whether {@link #knows} can be true for a statement. It reads on the calling thread, waits in no queue of the ledger, verifies no
+     * signature, and remembers nothing.
+     */
+    public boolean mayKnow(ReaderStatement statement, AccessScope scope) {
+        return verifier.areKeysOf(statement.account(), statement.signatures())
+                && rights.decide(statement.account(), scope).payer().isPresent();
+    }
+
     /** Frees the memory of statements that have ended. */
     public void forgetEndedSessions() {
         sessions.forgetEnded(ledger.now());

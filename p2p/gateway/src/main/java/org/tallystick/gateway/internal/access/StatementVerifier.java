@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Checks that an account has signed a statement or a transaction with its present keys. Thread-safe; waits for the node. */
+/** Checks that an account has signed a statement or a transaction with its present keys. Thread-safe; waits for the disk. */
 final class StatementVerifier {
     private final Ledger ledger;
     private final SignatureVerifier verifier;
@@ -121,10 +121,11 @@ final class StatementVerifier {
         return signatures.stream().allMatch(signed -> verifier.verify(signed.key(), message, signed.signature()));
     }
 
-    private boolean areKeysOf(AccountId account, List<TransactionSignature> signatures) {
+    /** Whether some signatures name enough of an account's present keys, and no other. It verifies none. */
+    boolean areKeysOf(AccountId account, List<TransactionSignature> signatures) {
         Set<PublicKey> keys = signatures.stream().map(TransactionSignature::key).collect(Collectors.toSet());
         boolean namesEachKeyOnce = keys.size() == signatures.size();
         return namesEachKeyOnce
-                && AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
+                && AccountCodec.areKeysOf(account, ledger.state().keysHere(account), keys);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
 import org.tallystick.ballot.Relay;
+import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.ReaderScreening;
@@ -145,6 +146,11 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
     public boolean remembers(GatewayRequest head) {
         return readers.remembers(head)
                 && (readers.hasJustJudged(head) || scopeOf(head).isPresent());
+    }
+
+    @Override
+    public boolean mayKnow(GatewayRequest head, ReaderStatement statement) {
+        return readers.mayKnow(statement, scopeOf(head).orElse(AccessScope.CLIENT));
     }
 
     /** Every client needs the scope {@code client} before any other. */

@@ -76,7 +76,7 @@ public final class FairWorker implements JobQueue {
     }
 
     /** A worker that borrows one thread at a time, while it has work. */
-    static FairWorker borrowing(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
+    public static FairWorker borrowing(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
         return new FairWorker(threads, runtime, budgets, NO_MAX_CHARGE);
     }
 
@@ -90,7 +90,8 @@ public final class FairWorker implements JobQueue {
         return job.result;
     }
 
-    synchronized boolean isIdle() {
+    /** Whether no job runs or waits. */
+    public synchronized boolean isIdle() {
         return !running && paid.isEmpty() && unpaid.isEmpty();
     }
 

@@ -33,8 +33,13 @@ class ReaderScreeningTest {
     private final ReaderScreening screening = new ReaderScreening(
             runtime, new WorkBudgets(100, runtime::nanoTime), SignatureProvider.PORTABLE.verifier(), PATIENCE);
 
-    private record PlayedLedger(Hash chainId, CompletableFuture<Boolean> answer)
+    private record PlayedLedger(Hash chainId, boolean hasAccount, CompletableFuture<Boolean> answer)
             implements ReaderScreening.HiddenLedger {
+        @Override
+        public boolean mayKnow(GatewayRequest head, ReaderStatement statement) {
+            return hasAccount;
+        }
+
         @Override
         public boolean remembers(GatewayRequest head) {
             return false;
@@ -53,11 +58,12 @@ class ReaderScreeningTest {
     }
 
     private CompletableFuture<Boolean> screen(Hash signedFor, Optional<CompletableFuture<Boolean>> answerOfLedger) {
+        return screenAt(signedFor, answerOfLedger.map(answer -> new PlayedLedger(CHAIN_ID, true, answer)));
+    }
+
+    private CompletableFuture<Boolean> screenAt(Hash signedFor, Optional<PlayedLedger> ledger) {
         CompletableFuture<Boolean> isKnown = screening.screen(
-                signed(signedFor, 60),
-                new RequestProgress(TestRequests.CLIENT),
-                answerOfLedger.map(answer -> new PlayedLedger(CHAIN_ID, answer)),
-                /* isLastResort= */ true);
+                signed(signedFor, 60), new RequestProgress(TestRequests.CLIENT), ledger, /* isLastResort= */ true);
         assertThat(runtime.waitingExecutors())
                 .as("the signature is checked in every case")
                 .containsExactly("sign-ins");
@@ -83,6 +89,28 @@ class ReaderScreeningTest {
         assertThat(refusals).noneMatch(CompletableFuture::isDone);
         runtime.advance(MOMENT);
         assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).isCompletedWithValue(false));
+    }
+
+    @Test
+    void aSlowLedgerDelaysNoRefusalOfAStranger() {
+        PlayedLedger slow = new PlayedLedger(CHAIN_ID, /* hasAccount= */ false, new CompletableFuture<>());
+        CompletableFuture<Boolean> isKnown = screenAt(CHAIN_ID, Optional.of(slow));
+
+        runtime.advance(ReaderScreening.REFUSAL_TIME.minus(MOMENT));
+        assertThat(isKnown).isNotDone();
+        runtime.advance(MOMENT);
+        assertThat(isKnown).isCompletedWithValue(false);
+    }
+
+    @Test
+    void aReaderWaitsForASlowLedger() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        CompletableFuture<Boolean> isKnown = screen(CHAIN_ID, Optional.of(answer));
+
+        runtime.advance(PATIENCE.minus(MOMENT));
+        answer.complete(true);
+
+        assertThat(isKnown).isCompletedWithValue(true);
     }
 
     @Test

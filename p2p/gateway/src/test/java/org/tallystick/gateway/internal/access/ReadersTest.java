@@ -135,6 +135,20 @@ class ReadersTest {
     }
 
     @Test
+    void aStrangerIsToldApartWithoutAWorkerAlsoInTheNameOfAMember() {
+        assertThat(readers.mayKnow(statementOf(CLERK, CLERK), AccessScope.ALL)).isTrue();
+        assertThat(readers.mayKnow(statementOf(GUEST, GUEST), GRANTS)).isTrue();
+        assertThat(readers.mayKnow(statementOf(STRANGER, STRANGER), GRANTS)).isFalse();
+        assertThat(readers.mayKnow(statementOf(CLERK, STRANGER), GRANTS)).isFalse();
+        assertThat(runtime.waitingExecutors()).isEmpty();
+    }
+
+    private static ReaderStatement statementOf(PrivateKey account, PrivateKey signer) {
+        Instant until = ledger.now().plus(Duration.ofMinutes(9));
+        return ReaderStatement.sign(ledger.chainId(), TestRequests.GATEWAY, Town.id(account), until, signer);
+    }
+
+    @Test
     void aMemberWithoutTheRoleIsRefusedAtItsOwnCost() {
         RequestProgress progress = new RequestProgress(TestRequests.CLIENT);
 

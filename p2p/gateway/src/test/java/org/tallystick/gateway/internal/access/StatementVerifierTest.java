@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -41,9 +40,9 @@ class StatementVerifierTest {
     private Optional<AccountRecord> keys = Optional.empty();
     private int lookUps;
 
-    private final LedgerState state = stub(LedgerState.class, Map.of("keys", () -> {
+    private final LedgerState state = stub(LedgerState.class, Map.of("keysHere", () -> {
         lookUps++;
-        return CompletableFuture.completedFuture(keys);
+        return keys;
     }));
     private final StatementVerifier verifier = new StatementVerifier(
             stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
