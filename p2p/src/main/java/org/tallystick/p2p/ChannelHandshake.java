@@ -1,8 +1,10 @@
 package org.tallystick.p2p;
 
 import com.google.protobuf.ByteString;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
@@ -16,9 +18,15 @@ import org.tallystick.p2p.wire.Wire;
  *
  * <p>An offer gets no answer until its sender has proven a key that the ledger admits. So a stranger sees the same whether
  * the ledger is here or not. The offer stands meanwhile, and is looked at again when its ledger comes or in the next round of
- * the link, so that a ledger is found without being asked for again and again. I/O thread only.
+ * the link, so that a ledger is found without being asked for again and again.
+ *
+ * <p>An offer shows its ledger to a receiver that knows the chain id. So a closed ledger offers only on a link whose other side has
+ * proven a key that it admits. Until then it introduces its node key, which names no ledger; the ledgers on the other side that admit
+ * this key make the offers. I/O thread only.
  */
 final class ChannelHandshake {
+    private static final String FALSE_PROOF = "a false proof of a node key";
+
     private final IoThread io;
     private final PublicKey self;
     private final Map<Hash, LedgerPeers> ledgers;
@@ -43,8 +51,77 @@ final class ChannelHandshake {
         return listenAddress;
     }
 
-    /** Offers a channel for a ledger that has none on the link. */
-    void offer(PeerLink link, LedgerPeers ledger) {
+    /** Asks for a channel for a ledger that has none on the link. */
+    void approach(PeerLink link, LedgerPeers ledger) {
+        if (ledger.isOpenTo(link)) {
+            offer(link, ledger);
+            return;
+        }
+        Optional<NodeId> member = link.proofs().findProven(ledger::admits);
+        NodeId ownNode = ledger.context().self();
+        if (member.isPresent()) {
+            offer(link, ledger).offeredTo(member.get());
+        } else if (!link.introductions().hasRoomFor(ownNode)) {
+            offer(link, ledger); // where each ledger has a key of its own, an introduction would tell as much
+        } else if (link.introductions().addOwn(ownNode)) {
+            Bytes proof = link.proofs().prove(ledger.context().nodeKey());
+            link.send(Frames.control(
+                    FrameType.INTRODUCE,
+                    Wire.Introduce.newBuilder()
+                            .setProof(ByteString.copyFrom(proof.toBuffer()))
+                            .build()));
+        }
+    }
+
+    /** Every introduction is checked, so neither the work nor the end of a false one depends on the ledgers that are here. */
+    void onIntroduce(PeerLink link, Wire.Introduce message) throws ProtocolViolation {
+        Bytes proof = Frames.readFixed(message.getProof(), LinkProofs.SIZE, "proof");
+        link.introductions().onReceived();
+        LinkProofs proofs = link.proofs();
+        io.inParallel(() -> {
+            boolean isTrue = proofs.verifies(proof, verifier);
+            io.execute(() -> {
+                if (isTrue) {
+                    proofs.noteProven(LinkProofs.nodeOf(proof));
+                    link.introductions().onProven(LinkProofs.nodeOf(proof));
+                    examineAll(link);
+                    inviteAll(link);
+                } else {
+                    link.onViolation(FALSE_PROOF);
+                }
+            });
+        });
+    }
+
+    private void inviteAll(PeerLink link) {
+        if (!link.introductions().theirs().isEmpty()) {
+            Set<LedgerPeers> willing = new HashSet<>();
+            for (LedgerPeers ledger : ledgers.values()) {
+                if (invite(link, ledger)) {
+                    willing.add(ledger);
+                }
+            }
+            link.introductions().retainInviting(willing);
+        }
+    }
+
+    /**
+     * Lets a ledger answer the peer's introductions, once; returns whether it admits one of them. An open ledger does not, as its
+     * nodes offer by themselves, and every stranger would get its offer.
+     */
+    private boolean invite(PeerLink link, LedgerPeers ledger) {
+        Optional<NodeId> member =
+                link.introductions().theirs().stream().filter(ledger::admits).findAny();
+        if (member.isEmpty() || ledger.isOpenTo(link) || !link.isUp()) {
+            return false;
+        }
+        if (link.introductions().beginInviting(ledger) && link.channels().of(ledger) == null) {
+            offer(link, ledger).offeredTo(member.get());
+        }
+        return true;
+    }
+
+    private PeerChannel offer(PeerLink link, LedgerPeers ledger) {
         PeerChannel channel = PeerChannel.open(link, ledger, link.channels().nextNumber(), null);
         Hash tag = LinkProofs.tag(ledger.context().chainId(), link.port());
         link.send(Frames.control(
@@ -55,6 +132,7 @@ final class ChannelHandshake {
                         .setProof(proofFor(channel))
                         .setProtocolVersion(ledger.context().protocolVersion())
                         .build()));
+        return channel;
     }
 
     void onOffer(PeerLink link, Wire.Offer message) throws ProtocolViolation {
@@ -68,17 +146,22 @@ final class ChannelHandshake {
     }
 
     /** A ledger has come to the port. */
-    void onLedgerAdded(PeerLink link, Hash tag) {
+    void onLedgerAdded(PeerLink link, Hash tag, LedgerPeers ledger) {
         StandingOffer offer = link.channels().offer(tag);
         if (offer != null) {
             examine(link, offer);
         }
+        invite(link, ledger);
     }
 
-    /** Looks at the offers of a link again, since a ledger may admit other nodes by now. */
+    /** Looks at the offers and introductions of a link again, since a ledger may admit other nodes by now. */
     void review(PeerLink link) {
         link.channels().endPostponements();
+        link.channels().all().stream()
+                .filter(PeerChannel::awaitsFormerMember) // which would otherwise see when the ledger closes
+                .forEach(channel -> channel.end(DisconnectReason.NOT_ADMITTED, "the ledger no longer admits it"));
         examineAll(link);
+        inviteAll(link);
         reportRefusals(link);
     }
 
@@ -152,7 +235,7 @@ final class ChannelHandshake {
         }
     }
 
-    /** This side's own offers bound the number of these, so the signature is checked here. */
+    /** The signature is checked here: once for each admitted key, and a false one ends the link. */
     void onAccept(PeerLink link, Wire.Accept message) throws ProtocolViolation {
         PeerChannel channel = awaiting(link, message.getChannel(), PeerChannel.Stage.OFFERED);
         Bytes masked = Frames.readFixed(message.getProof(), LinkProofs.SIZE, "proof");
@@ -161,9 +244,12 @@ final class ChannelHandshake {
         }
         Bytes proof = link.proofs().unmask(masked, channel.ledger().context().chainId(), channel.number());
         NodeId node = LinkProofs.nodeOf(proof);
-        if (!link.proofs().isProven(node) && !link.proofs().verifies(proof, verifier)) {
-            channel.end(DisconnectReason.VIOLATION, "a false proof of a node key");
+        if (!channel.ledger().admits(node)) {
+            Ending refusal = LedgerPeers.notAdmitted(node);
+            channel.end(refusal.code(), refusal.text());
             return;
+        } else if (!link.proofs().isProven(node) && !link.proofs().verifies(proof, verifier)) {
+            throw new ProtocolViolation(FALSE_PROOF);
         }
         link.proofs().noteProven(node);
         channel.acceptedBy(node);
@@ -194,8 +280,14 @@ final class ChannelHandshake {
         }
     }
 
-    /** Tells the operator of this side why new offers have no answer. Not when they come, as logging takes time. */
+    /** Tells the operator of this side why new offers and introductions have no answer. Not when they come, as logging takes time. */
     void reportRefusals(PeerLink link) {
+        for (NodeId node : link.introductions().unreported()) {
+            if (ledgers.values().stream().noneMatch(ledger -> ledger.admits(node))) {
+                String text = "no ledger here admits node " + node;
+                rejections.note(link, node, new Ending(true, DisconnectReason.NOT_ADMITTED, text));
+            }
+        }
         boolean anyUnknown = false;
         for (StandingOffer offer : link.channels().newOffers()) {
             LedgerPeers ledger = ledgers.get(offer.tag());

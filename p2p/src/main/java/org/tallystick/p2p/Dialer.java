@@ -144,11 +144,17 @@ final class Dialer {
         }
     }
 
+    /** A link that is not direct may lead through a third party, so the other addresses of its port are tried at once. */
     void onUp(PeerLink link) {
         if (link.dialled() != null) {
             link.dialled().dialling = false;
         }
-        targetsOf(link).forEach(this::onLinked);
+        for (DialTarget target : targetsOf(link)) {
+            onLinked(target);
+            if (!link.isDirect() && target != link.dialled() && !target.dialling) {
+                dial(target);
+            }
+        }
     }
 
     /** A link has ended that may have been dialled, and may have been up. */

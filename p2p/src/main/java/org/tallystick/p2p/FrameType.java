@@ -15,6 +15,7 @@ enum FrameType {
     CONFIRM(9, 256, SendPriority.URGENT),
     CLOSE(10, 1 << 10, SendPriority.URGENT),
     CREDIT(11, 16, SendPriority.URGENT),
+    INTRODUCE(12, 256, SendPriority.URGENT),
     CONSENSUS(16, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
     STATUS(17, Frames.withPayload(MessageKind.STATUS.maxBytes()), SendPriority.PROMPT),
     SYNC_REQUEST(18, Frames.withPayload(MessageKind.SYNC_REQUEST.maxBytes()), SendPriority.PROMPT),

@@ -50,6 +50,15 @@ final class IoThread {
         this.owner = runtime;
     }
 
+    /** On a given loop, whose caller runs its tasks and ends it. */
+    IoThread(EventLoop loop, NodeRuntime runtime) {
+        this.runtime = runtime;
+        this.epoll = false;
+        this.thread = new AtomicReference<>();
+        this.loop = loop;
+        this.owner = runtime;
+    }
+
     private IoThread(IoThread port, NodeRuntime owner) {
         this.runtime = port.runtime;
         this.epoll = port.epoll;

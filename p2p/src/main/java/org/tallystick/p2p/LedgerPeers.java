@@ -141,13 +141,18 @@ final class LedgerPeers {
         return admission.test(node);
     }
 
+    /** Whether it admits even the port key of a link, which no ledger lists. Then there is no stranger to hide from. */
+    boolean isOpenTo(PeerLink link) {
+        return admits(new NodeId(link.port()));
+    }
+
     /** Why a node that has proven its key cannot have a channel now. */
     Optional<Ending> refusalOf(NodeId node) {
         long bannedMillis = penalties.bannedFor(node, io.now()).toMillis();
         if (node.equals(context.self())) {
             return refusal(DisconnectReason.SELF, "a node does not connect with itself");
         } else if (!admits(node)) {
-            return refusal(DisconnectReason.NOT_ADMITTED, "the ledger does not admit node " + node);
+            return Optional.of(notAdmitted(node));
         } else if (bannedMillis > 0) {
             return refusal(DisconnectReason.BANNED, "banned for another " + (bannedMillis / 1000 + 1) + " s");
         } else if (peers.get(node) == null && !peers.hasPlaceFor(node)) {
@@ -160,11 +165,16 @@ final class LedgerPeers {
         return Optional.of(new Ending(true, code, text));
     }
 
+    static Ending notAdmitted(NodeId node) {
+        return new Ending(true, DisconnectReason.NOT_ADMITTED, "the ledger does not admit node " + node);
+    }
+
     /** An offer that claims to be of a node has no answer. */
     void onUnanswered(PeerLink link, NodeId claimed) {
         if (!admits(claimed)) {
-            String text = "the ledger does not admit node " + claimed;
-            rejections.note(link, null, new Ending(true, DisconnectReason.NOT_ADMITTED, text));
+            Ending refusal = notAdmitted(claimed);
+            rejections.note(link, null, refusal);
+            search.onUnanswered(link, refusal);
         }
     }
 
@@ -206,7 +216,7 @@ final class LedgerPeers {
                 name,
                 peer.shortHex(),
                 channel.link().address(),
-                channel.isInbound() ? "inbound" : "outbound");
+                channel.link().isInbound() ? "inbound" : "outbound");
         listener.onConnected(peer);
         if (channel.isUp()) {
             exchange.onUp(channel);

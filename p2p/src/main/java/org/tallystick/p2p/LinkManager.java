@@ -117,6 +117,7 @@ final class LinkManager implements LinkEvents {
                 Frames.read(Wire.Ready.parser(), body);
                 onReady(link);
             }
+            case INTRODUCE -> parts.handshake().onIntroduce(link, Frames.read(Wire.Introduce.parser(), body));
             case OFFER -> parts.handshake().onOffer(link, Frames.read(Wire.Offer.parser(), body));
             case ACCEPT -> parts.handshake().onAccept(link, Frames.read(Wire.Accept.parser(), body));
             case CONFIRM -> parts.handshake().onConfirm(link, Frames.read(Wire.Confirm.parser(), body));

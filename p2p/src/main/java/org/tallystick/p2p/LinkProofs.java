@@ -6,7 +6,9 @@ import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
@@ -20,8 +22,8 @@ import org.tallystick.model.SignatureScheme;
 /**
  * The proofs of node keys on one link. A proof is a node's key and its signature over the link's binding: the port keys that
  * TLS has proven, and a nonce of each side, the signer's first. So it is worthless on another link and in the other direction.
- * It names no ledger, so one signature serves all ledgers with that key. It travels under a mask that follows from the chain
- * id, which both hides it and shows that the sender knows the chain id.
+ * It names no ledger, so one signature serves all ledgers with that key. For a channel it travels under a mask that follows from
+ * the chain id, which both hides it and shows that the sender knows the chain id.
  *
  * <p>I/O thread only, except for {@link #verifies}.
  */
@@ -57,16 +59,20 @@ final class LinkProofs {
 
     /** This side's proof for a channel, masked. */
     Bytes prove(PrivateKey nodeKey, Hash chainId, int channel) {
+        return mask(prove(nodeKey), outgoing, chainId, channel);
+    }
+
+    /** This side's proof without a mask. */
+    Bytes prove(PrivateKey nodeKey) {
         if (own.size() > PeerPort.MAX_LEDGERS) {
             own.clear();
         }
-        Bytes proof = own.computeIfAbsent(
+        return own.computeIfAbsent(
                 nodeKey.publicKey(),
                 key -> Bytes.wrap(ByteBuffer.allocate(SIZE)
                         .put(key.encoded().toBuffer())
                         .put(nodeKey.sign(statement(outgoing)).toBuffer())
                         .array()));
-        return mask(proof, outgoing, chainId, channel);
     }
 
     /** The peer's proof for a channel; noise if the peer has masked it with another chain id. */
@@ -81,6 +87,11 @@ final class LinkProofs {
 
     boolean isProven(NodeId node) {
         return proven.contains(node);
+    }
+
+    /** A key that the peer has proven, and for which a rule holds. */
+    Optional<NodeId> findProven(Predicate<NodeId> rule) {
+        return proven.stream().filter(rule).findAny();
     }
 
     void noteProven(NodeId node) {

@@ -53,7 +53,7 @@ public final class NettyTransport implements Transport {
 
     /**
      * Puts a ledger on a port that it shares with others. Only {@link #bootstrap} can be set on the result; all else is the
-     * port's. Give a ledger the addresses of its own members only: it shows itself to a process there that knows its chain id.
+     * port's. Use one node key for all ledgers: a process at one of the addresses learns the key, also if it is no member.
      */
     public static NettyTransport on(PeerPort port) {
         Settings its = port.settings();

@@ -26,7 +26,6 @@ final class PeerChannel implements FrameAssembler.Sink {
     private final PeerLink link;
     private final LedgerPeers ledger;
     private final int number;
-    private final boolean inbound;
     private final SendQueue outbox;
     private final ReceiveWindow window;
     private final FrameAssembler assembler = new FrameAssembler(this);
@@ -34,6 +33,7 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     private Stage stage;
     private NodeId peer;
+    private NodeId addressee; // whose answer is awaited; null if the offer is for any node
     private Wire.Address listenAddress;
     private long upSince;
     private int creditHeldBack;
@@ -55,8 +55,8 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.ledger = ledger;
         this.number = number;
         this.peer = offeredBy;
-        this.inbound = offeredBy != null;
-        this.stage = inbound ? Stage.ACCEPTED : Stage.OFFERED;
+        this.addressee = offeredBy;
+        this.stage = offeredBy == null ? Stage.OFFERED : Stage.ACCEPTED;
         this.outbox = new SendQueue(number, ledger.limits(), ledger.memory().queues());
         this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
     }
@@ -81,11 +81,6 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     boolean isUp() {
         return stage == Stage.UP;
-    }
-
-    /** Whether the peer has offered it. */
-    boolean isInbound() {
-        return inbound;
     }
 
     /** The node that has proven its key; null while this side's offer has no answer. */
@@ -120,10 +115,21 @@ final class PeerChannel implements FrameAssembler.Sink {
     }
 
     PeerInfo info() {
-        return new PeerInfo(peer, link.address(), inbound, outbox.bytesSent(), bytesReceived.get(), outbox.bytes());
+        return new PeerInfo(
+                peer, link.address(), link.isInbound(), outbox.bytesSent(), bytesReceived.get(), outbox.bytes());
     }
 
     // --- the stages ---
+
+    /** This side's offer is made for a key that the peer has proven. */
+    void offeredTo(NodeId node) {
+        addressee = node;
+    }
+
+    /** Whether it waits for the answer of a node that the ledger no longer admits. */
+    boolean awaitsFormerMember() {
+        return !isUp() && addressee != null && !ledger.admits(addressee);
+    }
 
     void acceptedBy(NodeId node) {
         peer = node;

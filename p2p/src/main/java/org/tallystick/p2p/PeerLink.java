@@ -55,6 +55,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private final DialTarget dialled;
     private final RawMeter meter = new RawMeter(this);
     private final LinkChannels channels;
+    private final Introductions introductions = new Introductions();
     private final TokenBucket frameRate;
 
     private Channel socket;
@@ -166,6 +167,10 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return channels;
     }
 
+    Introductions introductions() {
+        return introductions;
+    }
+
     /** Null before the peer's hello. */
     LinkProofs proofs() {
         return proofs;
@@ -215,9 +220,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
         if (event instanceof SslHandshakeCompletionEvent done && stage == Stage.SECURING) {
             if (done.isSuccess()) {
-                port = ctx.pipeline().get(NodeTls.Handler.class).peer();
-                stage = Stage.GREETING;
-                events.onSecured(this);
+                secured(ctx.pipeline().get(NodeTls.Handler.class).peer());
             } else if (done.cause() instanceof ClosedChannelException) {
                 finish(new Ending(false, null, "the connection broke during the TLS handshake"));
             } else if (reportsLinkageError(done.cause())) {
@@ -230,6 +233,13 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
             }
         }
         super.userEventTriggered(ctx, event);
+    }
+
+    /** TLS has proven the key of the peer's port. */
+    void secured(PublicKey peersPort) {
+        port = peersPort;
+        stage = Stage.GREETING;
+        events.onSecured(this);
     }
 
     void greeted(LinkProofs newProofs, boolean isDirect) {

@@ -28,8 +28,8 @@ import org.tallystick.spi.transport.TransportException;
  * }</pre>
  *
  * <p>Two ports keep one TLS connection, with a channel in it for each ledger that both hold. Ledgers may come and go while it
- * stands. A peer that a ledger does not admit gets no sign that the ledger is here, unless the ledger dials that peer. A
- * violation, a ban or a full queue ends a channel of one ledger only.
+ * stands. A peer that a ledger does not admit gets no sign that the ledger is here; where the ledger dials such a peer,
+ * that learns only its node key. A violation, a ban or a full queue ends a channel of one ledger only.
  */
 public final class PeerPort implements AutoCloseable {
     /** The most ledgers on one port. */
@@ -108,7 +108,7 @@ public final class PeerPort implements AutoCloseable {
             ledgers.put(tag, ledger);
             ledger.io().execute(() -> {
                 parts.knownHosts().changed();
-                List.copyOf(links.values()).forEach(link -> parts.handshake().onLedgerAdded(link, tag));
+                List.copyOf(links.values()).forEach(link -> parts.handshake().onLedgerAdded(link, tag, ledger));
                 ledger.tend();
             });
             return ledger;

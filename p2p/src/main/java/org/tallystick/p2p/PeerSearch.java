@@ -7,12 +7,11 @@ import org.tallystick.model.NodeId;
 
 /**
  * Looks for the peers of one ledger at the addresses in its book, and nowhere else. It asks the {@link Dialer} for a link to
- * each, and offers a channel there. Given addresses, and those at which a peer ever was, are never given up. I/O thread only.
+ * each, and for a channel there. Given addresses, and those at which a member was, are never given up. I/O thread only.
  */
 final class PeerSearch {
     private static final String UNANSWERED = "no answer: it does not hold this ledger, or does not admit this node";
     private static final int MAX_FAILURES = 20;
-    private static final int RETRIES_WHILE_BEHIND = 8;
 
     private final PortParts port;
     private final Dialer dialer;
@@ -32,6 +31,7 @@ final class PeerSearch {
     }
 
     void pursueAll() {
+        forgetFormerMembers();
         book.all().forEach(this::pursue);
     }
 
@@ -49,7 +49,7 @@ final class PeerSearch {
         if (channel == null && entry.retry == null && hasRoomFor(entry)) {
             entry.outcome = entry.refusals == 0 ? UNANSWERED : entry.outcome;
             entry.failures = Math.max(1, entry.failures); // until there is an answer
-            port.handshake().offer(link, ledger);
+            port.handshake().approach(link, ledger);
         } else if (channel != null && channel.isUp()) {
             entry.outcome = "connected";
             entry.failures = 0;
@@ -77,10 +77,12 @@ final class PeerSearch {
 
     // --- what the dialer asks and tells ---
 
-    /** Whether an address without a link is to be dialled. */
+    /** Whether an address without a link is to be dialled. It may be the direct way to a node that is connected through a third party. */
     boolean wants(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
-        boolean isServed = isConnected(entry.node) && io.now() - entry.believedUntil < 0;
+        boolean isServed = isConnected(entry.node)
+                && peers.get(entry.node).link().isDirect()
+                && io.now() - entry.believedUntil < 0;
         return !isServed && hasRoomFor(entry);
     }
 
@@ -121,7 +123,17 @@ final class PeerSearch {
     // --- channels ---
 
     void onUp(PeerChannel channel) {
-        entriesOf(channel).forEach(this::pursue);
+        entriesOf(channel.link()).forEach(this::pursue);
+    }
+
+    /** This side does not answer an offer. The operator of a node that is behind finds the reason at the address. */
+    void onUnanswered(PeerLink link, Ending refusal) {
+        for (AddressBook.Entry entry : entriesOf(link)) {
+            if (link.channels().of(ledger) == null) {
+                entry.outcome = refusal.asOutcome();
+                entry.refusals = Math.max(1, entry.refusals);
+            }
+        }
     }
 
     /** A channel has ended that may have been up. While its link stands, another is offered after a wait. */
@@ -129,16 +141,16 @@ final class PeerSearch {
         if (stopped) {
             return;
         }
-        if (wasUp && ending.byUs() && ending.code() == DisconnectReason.NOT_ADMITTED) {
-            forgetAddressesOf(channel.peer());
+        if (ending.byUs() && ending.code() == DisconnectReason.NOT_ADMITTED) {
+            forgetFormerMembers();
         }
         boolean hasLasted =
                 wasUp && io.now() - channel.upSince() > dialer.waits().slow().toNanos();
-        for (AddressBook.Entry entry : entriesOf(channel)) {
+        for (AddressBook.Entry entry : entriesOf(channel.link())) {
             entry.outcome = ending.asOutcome();
             entry.refusals = hasLasted ? 1 : entry.refusals + 1;
             entry.cancelRetry();
-            boolean isSlow = isPointlessNow(entry, wasUp, ending);
+            boolean isSlow = isPointlessNow(ending);
             entry.retry =
                     io.schedule(isSlow ? dialer.waits().slow() : dialer.waits().backoff(entry.refusals), () -> {
                         entry.retry = null;
@@ -150,27 +162,22 @@ final class PeerSearch {
         }
     }
 
-    /** Further offers would tell a former member that the ledger is still here. */
-    private void forgetAddressesOf(NodeId node) {
+    /** Being dialled could tell a former member that the ledger is still here. */
+    private void forgetFormerMembers() {
         book.all().stream()
-                .filter(entry -> !entry.isGiven() && node.equals(entry.node))
+                .filter(entry -> !entry.isGiven() && entry.node != null && !ledger.admits(entry.node))
                 .toList()
                 .forEach(book::forget);
     }
 
     /** Two processes with one key would replace each other without pause. */
-    private static boolean isPointlessNow(AddressBook.Entry entry, boolean wasUp, Ending ending) {
-        // A node that has just joined may not have read the block yet that admits the other.
-        boolean maybeBehind = !wasUp
-                && ending.byUs()
-                && ending.code() == DisconnectReason.NOT_ADMITTED
-                && entry.refusals <= RETRIES_WHILE_BEHIND;
-        return (ending.isLasting() && !maybeBehind) || ending.code() == DisconnectReason.REPLACED;
+    private static boolean isPointlessNow(Ending ending) {
+        return ending.isLasting() || ending.code() == DisconnectReason.REPLACED;
     }
 
-    private List<AddressBook.Entry> entriesOf(PeerChannel channel) {
+    private List<AddressBook.Entry> entriesOf(PeerLink link) {
         return book.all().stream()
-                .filter(entry -> dialer.linkTo(entry.address) == channel.link())
+                .filter(entry -> dialer.linkTo(entry.address) == link)
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
@@ -63,16 +62,13 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void aNodeThatWasBehindSoonDialsThePeerItRejected() {
-        AtomicInteger asked = new AtomicInteger();
-        Duration brief = Duration.ofMillis(10);
-        TestNode node1 = start(1, timed(HandshakeTest::withQuickRounds));
+    void aNodeThatWasBehindConnectsWithThePeerItRejected() {
+        AtomicBoolean caughtUp = new AtomicBoolean();
+        TestNode node1 = start(1, CHAIN, 1, idOf(2)::equals, transport());
         TestNode behind = start(
-                2,
-                CHAIN,
-                1,
-                id -> asked.incrementAndGet() > 3,
-                timed(t -> t.withRetry(brief, brief, Duration.ofHours(1)), node1));
+                2, CHAIN, 1, id -> caughtUp.get() && id.equals(idOf(1)), timed(HandshakeTest::withQuickRounds, node1));
+        await("the reason", () -> rejected(behind, true, DisconnectReason.NOT_ADMITTED));
+        caughtUp.set(true);
         awaitConnected(node1, behind);
     }
 

@@ -91,7 +91,7 @@ class LedgerIsolationTest extends SharedPortTestBase {
                 .openPort());
         TestNode greedy = join(port, 1, 1);
         TestNode modest = join(port, 2, 1);
-        TestNode modestPeer = join(port(), 2, 2, port);
+        TestNode modestPeer = join(port(), 2, 9, port); // a node that holds much in both ledgers might have to give way
         awaitConnected(modest, modestPeer);
         for (int key = 2; key < 7; key++) {
             peerOf(greedy, key);
@@ -100,7 +100,7 @@ class LedgerIsolationTest extends SharedPortTestBase {
             }
         }
 
-        assertThat(modest.network().send(idOf(2), MessageKind.SYNC_RESPONSE, new byte[1_000_000]))
+        assertThat(modest.network().send(modestPeer.id(), MessageKind.SYNC_RESPONSE, new byte[1_000_000]))
                 .isTrue();
         await("the message", () -> modestPeer.numbers().size() == 1);
     }

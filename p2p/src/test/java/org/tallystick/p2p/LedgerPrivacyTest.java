@@ -166,12 +166,38 @@ class LedgerPrivacyTest extends SharedPortTestBase {
     }
 
     @Test
-    void aListenerWithoutTheChainIdReadsNothingInAnOfferAndCannotAcceptIt() throws Exception {
-        SSLServerSocket server = closing((SSLServerSocket)
+    void aClosedLedgerThatDialsFindsItsMemberAndShowsAStrangerOnlyItsKey() throws Exception {
+        SSLServerSocket server = spysServer();
+        List<InetSocketAddress> addresses = List.of(addressOf(server), addressOf(port));
+        TestNode partner = start(
+                PARTNER,
+                item(SECRET),
+                1,
+                idOf(1)::equals,
+                NettyTransport.on(port()).bootstrap(addresses));
+        RawPeer spy =
+                closing(RawPeer.accepted((SSLSocket) server.accept(), key(SPY))).link();
+
+        awaitConnected(partner, secret);
+        assertThat(spy.expectAny(FrameType.INTRODUCE, FrameType.OFFER).type()).isEqualTo(FrameType.INTRODUCE);
+        assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
+    }
+
+    private SSLServerSocket spysServer() throws Exception {
+        return closing((SSLServerSocket)
                 RawPeer.contextOf(SelfSignedCertificate.toJca(key(SPY)), SelfSignedCertificate.of(key(SPY)))
                         .getServerSocketFactory()
                         .createServerSocket(0, 8, InetAddress.getLoopbackAddress()));
-        List<InetSocketAddress> wrong = List.of(new InetSocketAddress(server.getInetAddress(), server.getLocalPort()));
+    }
+
+    private static InetSocketAddress addressOf(ServerSocket server) {
+        return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
+    }
+
+    @Test
+    void aListenerWithoutTheChainIdReadsNothingInAnOfferAndCannotAcceptIt() throws Exception {
+        SSLServerSocket server = spysServer();
+        List<InetSocketAddress> wrong = List.of(addressOf(server));
         TestNode dialling =
                 start(1, CHAIN, 1, id -> true, NettyTransport.on(port).bootstrap(wrong));
         RawPeer spy =

@@ -281,7 +281,7 @@ class TopologyTest extends TransportTestBase {
     private TestNode[] line() {
         Predicate<NodeId> middle = id -> id.equals(idOf(2));
         TestNode node1 = start(1, CHAIN, 1, middle, transport());
-        TestNode node2 = start(2, transport(node1));
+        TestNode node2 = start(2, CHAIN, 1, PlayedPort.only(1, 3), transport(node1));
         TestNode node3 = start(3, CHAIN, 1, middle, transport(node2));
         awaitConnected(node1, node2);
         awaitConnected(node2, node3);

@@ -12,7 +12,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * @param chainId the chain; peers of another are rejected with the reason
  * @param protocolVersion of the messages; peers with another are rejected with the reason
  * @param nodeKey the node's transport key, which it proves to every peer
- * @param admission whether the ledger lets a node connect; cheap, may be called from any thread, may change its answer
+ * @param admission whether the ledger lets a node connect; cheap, may be called from any thread, may change its answer.
+ *     The nodes of a ledger must agree on whether it admits keys that it has never seen
  * @param essential whether the ledger cannot do without a node, such as a validator's; of a transport that has no place
  *     for more, it takes that of another; cheap, may be called from any thread, may change its answer
  * @param member whether the ledger lists a node; of a transport that has no place for more, it takes that of a node that is

@@ -1,0 +1,65 @@
+package org.tallystick.p2p;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.tallystick.model.NodeId;
+
+/**
+ * The node keys that the two sides of one link have shown without naming a ledger, and the ledgers that have answered those of the
+ * peer with an offer. I/O thread only.
+ */
+final class Introductions {
+    /** For each side. A host has one key; each of the peer's costs a signature check, and in every round a question to each ledger. */
+    static final int MAX_KEYS = 8;
+
+    private final Set<NodeId> own = new HashSet<>();
+    private final List<NodeId> theirs = new ArrayList<>();
+    private final Set<LedgerPeers> inviting = new HashSet<>();
+    private int received;
+    private int reported;
+
+    /** Whether a key of this side has been shown, or still can be. */
+    boolean hasRoomFor(NodeId self) {
+        return own.size() < MAX_KEYS || own.contains(self);
+    }
+
+    /** Whether a key of this side is shown for the first time. */
+    boolean addOwn(NodeId self) {
+        return own.add(self);
+    }
+
+    /** Counts an introduction of the peer, before it is checked. */
+    void onReceived() throws ProtocolViolation {
+        if (++received > MAX_KEYS) {
+            throw new ProtocolViolation("more than " + MAX_KEYS + " introductions");
+        }
+    }
+
+    void onProven(NodeId node) {
+        theirs.add(node);
+    }
+
+    /** The peer's keys that are proven. */
+    List<NodeId> theirs() {
+        return List.copyOf(theirs);
+    }
+
+    /** Those that have been proven since the last call. */
+    List<NodeId> unreported() {
+        List<NodeId> fresh = List.copyOf(theirs.subList(reported, theirs.size()));
+        reported = theirs.size();
+        return fresh;
+    }
+
+    /** Whether it is a ledger's turn to make its one offer. After that the peer knows its key, and can ask by itself. */
+    boolean beginInviting(LedgerPeers ledger) {
+        return inviting.add(ledger);
+    }
+
+    /** Forgets the ledgers that have closed or no longer admit the peer, so that they may invite again. */
+    void retainInviting(Set<LedgerPeers> willing) {
+        inviting.retainAll(willing);
+    }
+}

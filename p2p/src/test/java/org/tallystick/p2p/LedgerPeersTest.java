@@ -1,0 +1,128 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.p2p.PlayedPort.OWN;
+import static org.tallystick.p2p.PlayedPort.ROUND;
+import static org.tallystick.p2p.PlayedPort.TIMINGS;
+import static org.tallystick.p2p.PlayedPort.only;
+import static org.tallystick.p2p.TransportTestBase.idOf;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.NodeId;
+
+class LedgerPeersTest {
+    private static final int LEDGER = 2;
+    private static final int OTHER_LEDGER = 3;
+    private static final int PEER = 5;
+    private static final int OTHER_PEER = 6;
+
+    private final PlayedPort port = new PlayedPort(TransportLimits.DEFAULT.withMaxPeers(1));
+    private final Set<NodeId> members = new HashSet<>(Set.of(idOf(OWN), idOf(PEER), idOf(OTHER_PEER)));
+    private final LedgerPeers ledger = port.open(LEDGER, members::contains);
+
+    private DisconnectReason refusalOf(int node) {
+        return ledger.refusalOf(idOf(node)).map(Ending::code).orElse(null);
+    }
+
+    @Test
+    void eachRefusalHasItsReason() {
+        port.accept().join(LEDGER, PEER, 0);
+
+        assertThat(refusalOf(OWN)).isEqualTo(DisconnectReason.SELF);
+        assertThat(refusalOf(7)).isEqualTo(DisconnectReason.NOT_ADMITTED);
+        assertThat(refusalOf(OTHER_PEER)).isEqualTo(DisconnectReason.FULL);
+        assertThat(refusalOf(PEER)).as("it may replace its own channel").isNull();
+    }
+
+    @Test
+    void aRuleThatThrowsAdmitsNoNodeAndLeavesTheLinkToOtherLedgers() {
+        port.open(OTHER_LEDGER, node -> {
+            throw new IllegalStateException("the ledger has failed");
+        });
+        PlayedLink peer = port.accept().introduce(PEER);
+        peer.offer(OTHER_LEDGER, PEER);
+
+        assertThat(peer.received()).as("of the sound ledger").containsExactly("OFFER");
+    }
+
+    @Test
+    void aBanHoldsInOneLedgerOnEveryLinkUntilItEnds() {
+        LedgerPeers other = port.open(OTHER_LEDGER, only(PEER));
+        PlayedLink peer = port.accept();
+        peer.join(LEDGER, PEER, 0);
+        peer.join(OTHER_LEDGER, PEER, 0);
+
+        ledger.penalize(idOf(PEER), 100, "nonsense");
+        PlayedLink again = port.accept();
+        again.offer(LEDGER, PEER);
+
+        assertThat(peer.received()).containsExactly("CLOSE BANNED");
+        assertThat(again.received()).containsExactly("CLOSE BANNED");
+        assertThat(other.peers().size()).isOne();
+        port.advance(TIMINGS.ban());
+        assertThat(refusalOf(PEER)).isNull();
+    }
+
+    @Test
+    void aPlaceIsNotKeptForAChannelThatIsConfirmedLate() {
+        PlayedLink late = port.accept();
+        int channel = late.offer(LEDGER, PEER);
+        port.accept().join(LEDGER, OTHER_PEER, 0);
+        late.confirm(channel, 0);
+
+        assertThat(late.received()).containsExactly("ACCEPT", "CLOSE FULL");
+        assertThat(port.listener.connected()).containsExactly(idOf(OTHER_PEER));
+    }
+
+    @Test
+    void aNodeThatIsRemovedBeforeItConfirmsStaysOut() {
+        PlayedLink removed = port.accept();
+        int channel = removed.offer(LEDGER, PEER);
+        members.remove(idOf(PEER));
+        removed.confirm(channel, 0);
+
+        assertThat(removed.received()).containsExactly("ACCEPT", "CLOSE NOT_ADMITTED");
+        assertThat(port.listener.connected()).isEmpty();
+    }
+
+    @Test
+    void aRemovedNodeThatNeverConfirmsDoesNotSeeTheLedgerClose() {
+        PlayedLink removed = port.accept();
+        removed.offer(LEDGER, PEER);
+        members.remove(idOf(PEER));
+        port.advance(ROUND);
+        assertThat(removed.received()).containsExactly("ACCEPT", "CLOSE NOT_ADMITTED");
+
+        port.close(ledger);
+        assertThat(removed.received()).isEmpty();
+    }
+
+    @Test
+    void aChannelFromAnotherPortReplacesTheOldOne() {
+        PlayedLink old = port.accept();
+        old.join(LEDGER, PEER, 0);
+        PlayedLink fresh = port.accept();
+        fresh.join(LEDGER, PEER, 0);
+        assertThat(old.received()).containsExactly("CLOSE REPLACED");
+        old.hangUp();
+
+        assertThat(ledger.peers().get(idOf(PEER)).link()).isSameAs(fresh.link);
+        assertThat(port.listener.disconnected()).hasSize(1);
+        assertThat(port.listener.faults()).isEmpty();
+    }
+
+    @Test
+    void aClosedLedgerTellsItsPeersAndAnswersNoMore() {
+        PlayedLink peer = port.accept();
+        peer.join(LEDGER, PEER, 4_711);
+        port.close(ledger);
+        peer.offer(LEDGER, PEER);
+        port.advance(TIMINGS.refusedRetry());
+
+        assertThat(peer.received()).containsExactly("CLOSE SHUTTING_DOWN");
+        assertThat(port.listener.up()).isEmpty();
+        assertThat(port.dialling()).isEmpty();
+    }
+}

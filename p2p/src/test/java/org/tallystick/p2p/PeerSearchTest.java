@@ -1,0 +1,163 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.p2p.PlayedPort.ROUND;
+import static org.tallystick.p2p.PlayedPort.TIMINGS;
+import static org.tallystick.p2p.PlayedPort.address;
+import static org.tallystick.p2p.TransportTestBase.idOf;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.p2p.wire.Wire;
+
+class PeerSearchTest {
+    private static final int LEDGER = 2;
+    private static final int PEER = 5;
+    private static final int OTHER_PEER = 6;
+    private static final InetSocketAddress GIVEN = address(4_711);
+    private static final InetSocketAddress CLAIMED = address(4_712);
+
+    private final PlayedPort port = new PlayedPort();
+    private final Set<NodeId> members = new HashSet<>(Set.of(idOf(PEER), idOf(OTHER_PEER)));
+
+    private LedgerPeers open(InetSocketAddress... bootstrap) {
+        return port.open(LEDGER, members::contains, bootstrap);
+    }
+
+    @Test
+    void aGivenAddressIsNeverGivenUpButOneThatAPeerMadeUpIs() {
+        LedgerPeers ledger = open(GIVEN);
+        PlayedLink liar = port.accept();
+        Wire.Address.Builder madeUp =
+                Wire.Address.newBuilder().setHost("127.0.0.1").setPort(CLAIMED.getPort());
+        byte[] addresses = Wire.Peers.newBuilder().addAddresses(madeUp).build().toByteArray();
+        liar.sendSegment(liar.join(LEDGER, PEER, 0), FrameType.PEERS.code(), addresses);
+        assertThat(port.dialling()).containsExactlyInAnyOrder(GIVEN, CLAIMED);
+
+        for (int i = 0; i < 30; i++) {
+            port.dialling().forEach(port::refuse);
+            port.advance(TIMINGS.lastRetry());
+        }
+        assertThat(port.dialling()).containsExactly(GIVEN);
+        assertThat(ledger.book().get(CLAIMED)).isNull();
+    }
+
+    @Test
+    void aPeerThatClaimsAGivenAddressDoesNotKeepItFromBeingDialled() {
+        open(GIVEN);
+        port.accept().join(LEDGER, PEER, GIVEN.getPort());
+        port.refuse(GIVEN);
+        port.advance(TIMINGS.refusedRetry());
+
+        assertThat(port.dialling()).containsExactly(GIVEN);
+    }
+
+    @Test
+    void aMemberThatIsRemovedWhileItIsAwayIsNoLongerDialled() {
+        LedgerPeers ledger = open();
+        PlayedLink leaver = port.accept();
+        leaver.join(LEDGER, PEER, CLAIMED.getPort());
+        leaver.hangUp();
+        port.refuse(CLAIMED);
+
+        members.remove(idOf(PEER));
+        ledger.tend();
+        port.advance(TIMINGS.refusedRetry());
+
+        assertThat(port.dialling()).isEmpty();
+    }
+
+    @Test
+    void aFormerMemberAtAGivenAddressGetsNoFurtherOffer() {
+        LedgerPeers ledger = open(GIVEN);
+        PlayedLink leaver = port.answer(GIVEN);
+        leaver.join(LEDGER, PEER, 0);
+
+        members.remove(idOf(PEER));
+        port.advance(TIMINGS.refusedRetry().multipliedBy(2));
+        ledger.tend();
+
+        assertThat(leaver.received()).containsExactly("CLOSE NOT_ADMITTED");
+    }
+
+    @Test
+    void aNodeThatIsBehindNamesThePeerAndTakesItsOfferWhenItHasCaughtUp() {
+        members.clear();
+        LedgerPeers ledger = open(GIVEN);
+        PlayedLink admittedLater = port.answer(GIVEN);
+        admittedLater.offer(LEDGER, PEER);
+        port.advance(ROUND);
+        ledger.tend();
+        assertThat(ledger.book().attempts()).singleElement().asString().endsWith("does not admit node " + idOf(PEER));
+
+        members.add(idOf(PEER));
+        port.advance(ROUND);
+        assertThat(admittedLater.received()).containsExactly("INTRODUCE", "ACCEPT");
+    }
+
+    @Test
+    void afterARefusalTheNextOfferWaits() {
+        LedgerPeers ledger = open(GIVEN);
+        PlayedLink peer = port.answer(GIVEN);
+        peer.close(peer.join(LEDGER, PEER, 0), DisconnectReason.FULL);
+        port.advance(TIMINGS.refusedRetry().minusSeconds(1));
+        ledger.tend();
+        assertThat(peer.received()).isEmpty();
+
+        port.advance(Duration.ofSeconds(1));
+        assertThat(peer.received()).containsExactly("OFFER");
+    }
+
+    @Test
+    void aPeerThatClosesEachOfferGetsThemEverMoreSeldom() throws IOException {
+        open(GIVEN);
+        PlayedLink peer = port.answer(GIVEN);
+        peer.close(peer.join(LEDGER, PEER, 0), DisconnectReason.OTHER);
+        for (int i = 0; i < 8; i++) {
+            port.advance(TIMINGS.lastRetry());
+            peer.close(peer.nextOffer(), DisconnectReason.OTHER);
+        }
+        port.advance(TIMINGS.lastRetry().dividedBy(3));
+
+        assertThat(peer.received()).isEmpty();
+    }
+
+    @Test
+    void aLinkThroughAThirdPartyHasTheKnownAddressOfItsPortDialledAtOnce() {
+        open(GIVEN);
+        PublicKey honest = port.newPortKey();
+        port.answer(GIVEN, honest, /* isDirect= */ true).hangUp();
+        PlayedLink relayed = port.accept(honest, /* isDirect= */ false);
+        relayed.join(LEDGER, PEER, 0);
+
+        assertThat(port.answer(GIVEN, honest, /* isDirect= */ true).link.isUp()).isTrue();
+        assertThat(relayed.received()).containsExactly("GOODBYE REPLACED");
+    }
+
+    @Test
+    void onlyANodeOnADirectLinkIsNotLookedForAtItsAddress() {
+        LedgerPeers ledger = open();
+        port.accept().join(LEDGER, PEER, GIVEN.getPort());
+        port.accept(port.newPortKey(), /* isDirect= */ false).join(LEDGER, OTHER_PEER, CLAIMED.getPort());
+        ledger.tend();
+
+        assertThat(port.dialling()).containsExactly(CLAIMED);
+    }
+
+    @Test
+    void whereNoLinkIsDirectAnAddressIsTriedOnce() {
+        LedgerPeers ledger = open(GIVEN);
+        PublicKey honest = port.newPortKey();
+        port.answer(GIVEN, honest, /* isDirect= */ false).join(LEDGER, PEER, 0);
+        port.advance(TIMINGS.refusedRetry());
+        ledger.tend();
+
+        assertThat(port.dialling()).isEmpty();
+    }
+}
