@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +23,9 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /**
  * Keeps a database in step with a node, in turns that each have one thread and one connection.
  *
- * <p>A turn ends with a failure, or when others have waited for one. That of a tenant also ends when there is nothing to write. It
- * then rests, without a thread, a timer or a connection, until a block or a reader wakes it. Safe for use by several threads.
+ * <p>A turn ends with a failure, or when others have waited for one; a {@link TurnWatch} breaks off a step that keeps them waiting.
+ * The turn of a tenant also ends when there is nothing to write. It then rests, without a thread, a timer or a connection, until a
+ * block or a reader wakes it. Safe for use by several threads.
  */
 final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
@@ -33,6 +35,8 @@ final class Follower {
     private static final Duration RETRY_OF_TENANT = Duration.ofSeconds(5);
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+    private static final String BROKEN_OFF =
+            "its writer was blocked or slow, and had to make way for other tenants; look for a lock in its schema";
 
     /**
      * What a follower writes to.
@@ -62,6 +66,7 @@ final class Follower {
     private final Target target;
     private final NodeRuntime runtime;
     private final Runnable writer;
+    private final Executor braking;
     private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean resting = new AtomicBoolean(true);
@@ -82,6 +87,7 @@ final class Follower {
                 ledger.operations().newRuntime("tallystick-" + ledger.nodeId().shortHex(), CLOSE_TIMEOUT);
         Executor thread = runtime.serial("projection");
         this.writer = () -> thread.execute(this::takeTurn);
+        this.braking = runtime.serial("projection-brake");
     }
 
     Status status() {
@@ -109,31 +115,35 @@ final class Follower {
         if (!isClosing() && resting.get()) {
             caughtUpAt = runtime.nanoTime();
             if (resting.compareAndSet(true, false)) {
-                requestTurn();
+                requestTurn(false);
             }
         }
     }
 
     /** Under the lock, so that no request follows the one that {@link #close} withdraws. */
-    private synchronized void requestTurn() {
+    private synchronized void requestTurn(boolean hasFailed) {
         if (!isClosing()) {
-            target.turns().request(writer);
+            target.turns().request(writer, hasFailed);
         }
     }
 
     private void takeTurn() {
         inTurn = true;
         TurnEnd end = TurnEnd.FAILED;
-        try {
+        TurnWatch watch = newWatch();
+        try (watch) {
             cancelAlarm();
-            end = isClosing() ? TurnEnd.CLOSED : connectAndFollow();
+            if (target.isTenant()) { // any other shares its turns with none
+                watch.start();
+            }
+            end = isClosing() ? TurnEnd.CLOSED : connectAndFollow(watch);
             if (end == TurnEnd.IDLE) {
                 alarm = ledger.chain().subscribe(status.verified().events() + 1, block -> wake());
             }
         } catch (Exception | OutOfMemoryError | LinkageError e) {
             end = TurnEnd.FAILED;
             created = false;
-            report(e);
+            report(e, watch.isBrokenOff());
         } finally {
             target.turns().leave(writer);
             inTurn = false;
@@ -141,11 +151,39 @@ final class Follower {
         prepareNextTurn(isClosing() ? TurnEnd.CLOSED : end);
     }
 
+    /** For a turn on the calling thread. */
+    private TurnWatch newWatch() {
+        Thread thread = Thread.currentThread();
+        TurnWatch.Brakes brakes = new TurnWatch.Brakes(() -> cancelStatementOf(thread), this::abortConnection);
+        return new TurnWatch(runtime, braking, () -> target.turns().mustMakeWay(writer), brakes);
+    }
+
+    private void cancelStatementOf(Thread thread) {
+        try {
+            if (target.source() instanceof TenantSchema schema) {
+                schema.cancelStatementOf(thread);
+            }
+        } catch (SQLException e) {
+            LOG.debug("the statement cannot be cancelled", SafeText.thrown(e));
+        }
+    }
+
+    private void abortConnection() {
+        Connection stuck = writing;
+        try {
+            if (stuck != null) {
+                stuck.abort(Runnable::run);
+            }
+        } catch (SQLException e) {
+            LOG.debug("the connection cannot be aborted", SafeText.thrown(e));
+        }
+    }
+
     private void prepareNextTurn(TurnEnd end) {
         switch (end) {
             case CLOSED -> ended.countDown();
-            case YIELDED -> requestTurn();
-            case FAILED -> runtime.schedule(target.isTenant() ? RETRY_OF_TENANT : RETRY, this::requestTurn);
+            case YIELDED -> requestTurn(false);
+            case FAILED -> runtime.schedule(target.isTenant() ? RETRY_OF_TENANT : RETRY, () -> requestTurn(true));
             case IDLE -> {
                 resting.set(true);
                 alarm.ended().whenComplete((done, failure) -> wake()); // such as after a snapshot
@@ -163,7 +201,7 @@ final class Follower {
         }
     }
 
-    private TurnEnd connectAndFollow() throws Exception {
+    private TurnEnd connectAndFollow(TurnWatch watch) throws Exception {
         if (!created) {
             for (Callable<?> creation : target.creations()) {
                 creation.call();
@@ -173,8 +211,10 @@ final class Follower {
         try (Connection connection = target.source().getConnection()) {
             writing = connection;
             try (SqlSession sql = new SqlSession(connection, target.prefix(), SqlSession.WRITER_TIMEOUT_MS)) {
-                return follow(new ProjectionTracker(
-                        ledger, sql, target.derived(), () -> cancelled, runtime::nanoTime, this::pause));
+                BooleanSupplier mustStop = () -> cancelled || watch.isBrokenOff();
+                return follow(
+                        new ProjectionTracker(ledger, sql, target.derived(), mustStop, runtime::nanoTime, this::pause),
+                        watch);
             } finally {
                 writing = null;
             }
@@ -182,11 +222,12 @@ final class Follower {
     }
 
     /** Takes steps until the turn ends, without a pause as long as the database is behind and moves. */
-    private TurnEnd follow(ProjectionTracker tracker) throws SQLException {
+    private TurnEnd follow(ProjectionTracker tracker, TurnWatch watch) throws SQLException {
         long turnBegan = runtime.nanoTime();
         boolean isLastRound = false;
         int idleRounds = 0;
         for (long round = 0; !cancelled; round++) {
+            watch.beginStep();
             long began = runtime.nanoTime();
             long head = ledger.head().height();
             if (tablesMissing) {
@@ -197,13 +238,16 @@ final class Follower {
             if (isBehind || round % PAUSES_WHEN_IDLE == 0) { // also when idle, to notice a restored database
                 status = tracker.step();
             }
+            if (watch.isBrokenOff()) { // a step goes on after the failure of an erasure
+                return TurnEnd.FAILED;
+            }
             boolean caughtUp = status.verified().events() >= head;
             boolean isSound = caughtUp && status.problem().isEmpty();
             if (isSound) {
                 caughtUpAt = began;
             }
             idleRounds = isBehind ? 0 : idleRounds + 1;
-            boolean othersWait = target.turns().areWanted();
+            boolean othersWait = target.turns().isWanted(writer);
             boolean mayRest = target.isTenant() && isSound && status.rejected().isEmpty() && !isClosing();
             if (mayRest && (othersWait || idleRounds > PAUSES_WHEN_IDLE)) {
                 return TurnEnd.IDLE;
@@ -221,11 +265,11 @@ final class Follower {
     }
 
     /** Puts a failure into the status, and into the log unless it is the same as the last. */
-    private void report(Throwable failure) {
+    private void report(Throwable failure, boolean wasBrokenOff) {
         if (NodeResumingException.isBehind(failure)) {
             return;
         }
-        Status next = status.failing(SqlFaults.describe(failure));
+        Status next = status.failing(wasBrokenOff ? BROKEN_OFF : SqlFaults.describe(failure));
         if (!next.problem().equals(status.problem()) && !cancelled) {
             LOG.warn("the projection waits for its database", SafeText.thrown(failure));
         }
@@ -257,14 +301,7 @@ final class Follower {
             await(ended, CLOSE_TIMEOUT.toMillis());
         }
         cancelled = true;
-        Connection stuck = writing;
-        try {
-            if (stuck != null) {
-                stuck.abort(Runnable::run);
-            }
-        } catch (SQLException e) {
-            LOG.debug("the connection cannot be aborted", SafeText.thrown(e));
-        }
+        abortConnection();
         runtime.close();
         cancelAlarm();
         synchronized (this) {

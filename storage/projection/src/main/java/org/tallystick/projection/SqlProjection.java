@@ -120,8 +120,9 @@ public final class SqlProjection implements Projection {
      * Returns the projection for one ledger of a host. Its tables stand in a schema of their own, which it creates if that is
      * missing. The schema's name is the prefix followed by the tenant's name, with _ for -.
      *
-     * <p>The tenants that are made from one projection take turns to write, over at most eight connections. One whose ledger is
-     * idle has neither a thread nor a connection, and notices a restored database only at its next block or {@link #list}.
+     * <p>The tenants that are made from one projection take turns to write, over at most eight connections. One that is
+     * blocked makes way for the others. One whose ledger is idle has neither a thread nor a connection, and notices a restored
+     * database only at its next block or {@link #list}.
      *
      * @param name 1 to 47 of a-z, 0-9 and -
      */
@@ -310,6 +311,7 @@ public final class SqlProjection implements Projection {
         }
         try (Connection connection = source.getConnection();
                 SqlSession sql = new SqlSession(connection, prefix, LIST_TIMEOUT_MS)) {
+            sql.limitLockWaits();
             Mark mark = markOnChain(new SqlPosition(sql, ledger));
             long height = table.log() ? mark.events() : mark.height();
             Hash block = ledger.chain()

@@ -112,10 +112,21 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Keeps other instances from creating anything until the transaction ends; several may start at once. */
+    /** Lets this transaction wait five seconds for a lock. PostgreSQL would wait on, also after the client has given up. */
+    void limitLockWaits() throws SQLException {
+        if (postgres) {
+            execute("set local lock_timeout = '5s'");
+        }
+    }
+
+    /**
+     * Keeps other instances from creating anything in this schema until the transaction ends; several may start at once. The lock
+     * is not that of another schema, or a blocked tenant would block all.
+     */
     void lockCatalog() throws SQLException {
         if (postgres) {
-            execute("select pg_advisory_xact_lock(?)", (long) prefixed("names").hashCode());
+            execute("select pg_advisory_xact_lock(?)", (long)
+                    (connection.getSchema() + "." + prefixed("names")).hashCode());
         }
     }
 

@@ -10,6 +10,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.tallystick.model.Hash;
@@ -23,6 +25,7 @@ import org.tallystick.model.Hash;
 final class TenantSchema implements DataSource {
     private final DataSource database;
     private final String name;
+    private final Map<Thread, Statement> running = new ConcurrentHashMap<>();
 
     /** With a name that needs no quotation marks. */
     TenantSchema(DataSource database, String name) {
@@ -37,7 +40,7 @@ final class TenantSchema implements DataSource {
 
     /** Creates the schema if it is missing. A user who may not create schemas can work in one that exists. */
     void create() throws SQLException {
-        try (Connection connection = database.getConnection();
+        try (Connection connection = proxyOf(new Binding(database.getConnection(), false));
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
             sql.begin();
             sql.lockCatalog();
@@ -53,6 +56,7 @@ final class TenantSchema implements DataSource {
         try (Connection connection = database.getConnection();
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
             sql.begin();
+            sql.limitLockWaits();
             String position = name + "." + prefix + SqlPosition.TABLE;
             boolean isOfAnotherLedger = sql.hasTable(position)
                     && sql.finds("select 1 from " + position + " where chain_id <> ?", chainId.toHex());
@@ -63,28 +67,38 @@ final class TenantSchema implements DataSource {
         }
     }
 
+    /** Makes the statement fail that a thread runs through this view now, if there is one. May block. */
+    void cancelStatementOf(Thread thread) throws SQLException {
+        Statement statement = running.get(thread);
+        if (statement != null) {
+            statement.cancel();
+        }
+    }
+
     @Override
     public Connection getConnection() throws SQLException {
-        return inSchema(database.getConnection());
+        return proxyOf(new Binding(database.getConnection(), true));
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return inSchema(database.getConnection(user, password));
+        return proxyOf(new Binding(database.getConnection(user, password), true));
     }
 
-    private Connection inSchema(Connection connection) {
+    private static Connection proxyOf(Binding binding) {
         Class<?>[] types = {Connection.class};
-        return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, new Binding(connection));
+        return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, binding);
     }
 
     /** Selects the schema before a statement is made or run. For one thread at a time, as a connection is. */
     private final class Binding implements InvocationHandler {
         private final Connection connection;
+        private final boolean selects; // false while the schema may be missing
         private boolean inThisTransaction;
         private String undo; // restores the session's setting; null while that is unchanged
 
-        Binding(Connection connection) {
+        Binding(Connection connection, boolean selects) {
+            this.selects = selects;
             this.connection = connection;
         }
 
@@ -114,6 +128,7 @@ final class TenantSchema implements DataSource {
             InvocationHandler handler = (proxy, method, arguments) -> {
                 if (method.getName().startsWith("execute")) {
                     select();
+                    return run((Statement) statement, method, arguments);
                 }
                 return switch (method.getName()) {
                     case "getConnection" -> owner;
@@ -122,6 +137,15 @@ final class TenantSchema implements DataSource {
                 };
             };
             return Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), new Class<?>[] {type}, handler);
+        }
+
+        private Object run(Statement statement, Method method, Object[] arguments) throws Throwable {
+            running.put(Thread.currentThread(), statement);
+            try {
+                return call(statement, method, arguments);
+            } finally {
+                running.remove(Thread.currentThread());
+            }
         }
 
         private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
@@ -133,7 +157,7 @@ final class TenantSchema implements DataSource {
         }
 
         private void select() throws SQLException {
-            if (inThisTransaction || undo != null) {
+            if (!selects || inThisTransaction || undo != null) {
                 return;
             }
             if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {

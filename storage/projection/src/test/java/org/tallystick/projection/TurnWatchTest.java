@@ -1,0 +1,84 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+class TurnWatchTest {
+    private final List<String> braked = new ArrayList<>();
+    private long now;
+    private long dueAt;
+    private Runnable due = () -> {};
+    private boolean othersWait = true;
+    private TurnWatch watch;
+
+    @BeforeEach
+    void start() {
+        NodeRuntime runtime = (NodeRuntime) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodeRuntime.class},
+                (self, method, arguments) -> method.getName().equals("nanoTime")
+                        ? (Object) now
+                        : schedule((Duration) arguments[0], (Runnable) arguments[1]));
+        TurnWatch.Brakes brakes = new TurnWatch.Brakes(() -> braked.add("cancel"), () -> braked.add("abort"));
+        watch = new TurnWatch(runtime, Runnable::run, () -> othersWait, brakes);
+        watch.start();
+    }
+
+    /** Cancelling comes too late, as it may. */
+    private NodeRuntime.Scheduled schedule(Duration delay, Runnable task) {
+        dueAt = now + delay.toNanos();
+        due = task;
+        return () -> {};
+    }
+
+    private void passSeconds(long seconds) {
+        for (long second = 0; second < seconds; second++) {
+            now += Duration.ofSeconds(1).toNanos();
+            if (now == dueAt) {
+                due.run();
+            }
+        }
+    }
+
+    @Test
+    void aLongTurnOfShortStepsIsLeftAlone() {
+        for (int step = 0; step < 10; step++) {
+            passSeconds(TurnWatch.PATIENCE.toSeconds() - 1);
+            watch.beginStep();
+        }
+
+        assertThat(watch.isBrokenOff()).isFalse();
+        assertThat(braked).isEmpty();
+    }
+
+    @Test
+    void anOverdueStepGoesOnUntilItMustMakeWayAndIsAbortedIfCancellingFails() {
+        othersWait = false;
+        passSeconds(60);
+        assertThat(braked).isEmpty();
+
+        othersWait = true;
+        passSeconds(1);
+        othersWait = false;
+        passSeconds(3);
+
+        assertThat(watch.isBrokenOff()).isTrue();
+        assertThat(braked).containsExactly("cancel", "cancel", "cancel", "abort");
+    }
+
+    @Test
+    void aTurnThatHasEndedIsNotBrokenOff() {
+        passSeconds(TurnWatch.PATIENCE.toSeconds());
+        watch.close();
+        passSeconds(60);
+
+        assertThat(braked).containsExactly("cancel");
+    }
+}
