@@ -50,9 +50,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.storage.KeyVault;
-import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
-import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
@@ -70,9 +68,8 @@ public final class NodeSettings implements AutoCloseable {
     /** The name of a ledger that {@link #alone} founds. */
     public static final String DEVELOPMENT_NETWORK = "development";
 
+    static final String STORE_WITNESS = "store.witness";
     private static final String DEVELOPER = "developer";
-    private static final String STORE = TenantFiles.STORE;
-    private static final String STORE_WITNESS = "store.witness";
     private static final long MEGABYTE = 1 << 20;
 
     private final String prefix;
@@ -323,8 +320,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
-        RocksDbStorage storage = RocksDbStorage.at(file(STORE)).witnessedBy(file(STORE_WITNESS), declaredLosses());
-        return bytes(Setting.QUOTA_MB, quota -> quota == 0 ? storage : storage.quota(quota));
+        return NodeDisk.of(this).storage();
     }
 
     Set<String> declaredLosses() {
@@ -398,7 +394,7 @@ public final class NodeSettings implements AutoCloseable {
      */
     public LedgerBuilder builder(List<Contract<?>> contracts) {
         NettyTransport transport = transport();
-        RocksDbStorage storage = storage();
+        NodeDisk disk = NodeDisk.of(this);
         read(Setting.KEEP_BLOCKS, NodeSettings::retention); // a wrong value founds nothing
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
@@ -407,16 +403,16 @@ public final class NodeSettings implements AutoCloseable {
                     path(Setting.GENESIS),
                     alone(begun, validator(DEVELOPER), account().publicKey()));
         }
-        return builder(contracts, transport, storage, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
+        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
     }
 
     /** The same with the parts that the tenants of a host share. */
     LedgerBuilder builder(
-            List<Contract<?>> contracts, Transport transport, Storage storage, Function<Path, KeyVault> vaults) {
+            List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
         Genesis genesis = genesis();
         LedgerBuilder node = Ledger.builder()
                 .transport(transport)
-                .storage(storage)
+                .storage(disk.storage())
                 .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
         withThoseOfSettings(contracts).forEach(node::contract);
         organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
@@ -441,7 +437,7 @@ public final class NodeSettings implements AutoCloseable {
         read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));
         return node.genesis(genesis)
                 .identity(identity())
-                .attachments(FileAttachmentStore.at(file("attachments")), vaults.apply(file(TenantFiles.VAULT)))
+                .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
     }
 
@@ -467,7 +463,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Whether the node has run before, even if its store is absent now. */
     boolean hasHadStore() {
-        return Files.exists(file(STORE)) || Files.exists(file(STORE_WITNESS));
+        return Files.exists(file(TenantFiles.STORE)) || Files.exists(file(STORE_WITNESS));
     }
 
     /** A store counts too: if only its genesis file is missing, a new genesis would not fit it. */

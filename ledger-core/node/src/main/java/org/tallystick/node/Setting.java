@@ -25,7 +25,7 @@ public enum Setting {
     ACCEPTED_CODE("", "Hashes of other code that the node may run"),
     ACCEPT_DECIDED_CODE("false", "Whether the node runs all code that the governors decide on"),
     KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
-    QUOTA_MB("0", "The megabytes that a ledger's store may take on the disk, from 4; 0 for no limit"),
+    QUOTA_MB("0", "The megabytes that all files in a ledger's directory may take, from 4; 0 for no limit"),
     HOLD_FOR("", "Other organisations whose attachments this node consents to hold, or * for all"),
     TRUSTEE("false", "Whether the node is a trustee of the polls that its organisation approves"),
     AUDIT_HOURS("24", "The hours between two audits of the attachments and their other copies"),

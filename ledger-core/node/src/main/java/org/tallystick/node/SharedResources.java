@@ -90,7 +90,7 @@ final class SharedResources implements AutoCloseable {
         LedgerBuilder node = tenant.builder(
                         additions.contracts(),
                         network.transportOn(peers),
-                        tenant.storage().sharing(memory),
+                        NodeDisk.of(tenant).sharing(memory),
                         vaults)
                 .host(threads);
         tenant.addServices(node, projection(name, tenant), http.map(port -> network.gatewayOn(port, name)));

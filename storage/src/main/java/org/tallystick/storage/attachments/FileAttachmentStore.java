@@ -3,6 +3,7 @@ package org.tallystick.storage.attachments;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -12,7 +13,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.Interrupts;
@@ -31,26 +34,66 @@ public final class FileAttachmentStore implements AttachmentStore {
     /** Begins the names of the attachments' own bytes. Keys and logs have others, and may use the reserve. */
     private static final String DATA_PREFIX = "data-";
 
+    /** Begins the names of attachments that are being received. */
+    private static final String SPOOL_PREFIX = "spool-";
+
+    /** A file system gives room in whole blocks, commonly of this size. */
+    private static final long BLOCK_BYTES = 4 << 10;
+
     /** The part of the disk that stays free for the ledger's blocks, and for the files that an erasure rewrites. */
     private static final long RESERVE_BYTES = 256L * 1024 * 1024;
 
     private final Path directory;
+    private final LongSupplier limit;
+    private final AtomicLong size = new AtomicLong();
     private final AtomicLong drafts = new AtomicLong();
     private volatile boolean hasExisted;
 
-    private FileAttachmentStore(Path directory) {
+    private FileAttachmentStore(Path directory, LongSupplier limit) {
+        this.limit = Objects.requireNonNull(limit, "limit");
         this.directory = directory.toAbsolutePath();
     }
 
     /** A store in a directory of this node alone. Opening it closes the directory to other users of the machine. */
     public static FileAttachmentStore at(Path directory) {
-        return new FileAttachmentStore(directory);
+        return at(directory, () -> Long.MAX_VALUE);
+    }
+
+    /**
+     * The same with a bound on {@link #sizeInBytes()}, beyond which further attachments are refused. Keys and logs are still written, so
+     * an erasure works there too.
+     *
+     * @param limit gives the bound in bytes, which may change. It is asked often and on any thread, so it should be quick
+     */
+    public static FileAttachmentStore at(Path directory, LongSupplier limit) {
+        return new FileAttachmentStore(directory, limit);
+    }
+
+    /** The room that its files take, in whole blocks of 4 KiB; 0 until it is opened. Does not block. */
+    public long sizeInBytes() {
+        return size.get();
+    }
+
+    private static long inBlocks(long bytes) {
+        return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+    }
+
+    /** The room that a file takes; 0 if it is missing. */
+    private static long roomOf(Path file) {
+        return inBlocks(file.toFile().length());
+    }
+
+    private void requireWithinLimit(long further) throws IOException {
+        if (size.get() + further > limit.getAsLong()) {
+            throw new IOException("the disk quota has no more room for attachments; erase some, or raise the quota");
+        }
     }
 
     @Override
     public Map<String, Long> open() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
         hasExisted = !Files.notExists(directory); // a directory that cannot be looked at is not absent
+        size.set(0);
         if (!hasExisted) {
             return sizes;
         }
@@ -65,21 +108,28 @@ public final class FileAttachmentStore implements AttachmentStore {
                 }
             }
         }
+        size.set(
+                sizes.values().stream().mapToLong(FileAttachmentStore::inBlocks).sum());
         return sizes;
     }
 
     @Override
     public long freeBytes() throws IOException {
-        return Math.max(0, requireDirectory().toFile().getUsableSpace() - RESERVE_BYTES);
+        long onDisk = requireDirectory().toFile().getUsableSpace() - RESERVE_BYTES;
+        return Math.max(0, Math.min(onDisk, limit.getAsLong() - size.get()));
     }
 
     @Override
     public void put(FileContent content) throws IOException {
         Path draft = requireDirectory().resolve(drafts.incrementAndGet() + DRAFT_SUFFIX);
+        CountedFile out = new CountedFile(draft);
         try {
-            String name = writeDraft(draft, content);
-            Files.move(draft, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            Path target = directory.resolve(writeDraft(out, content));
+            long replaced = roomOf(target);
+            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            size.addAndGet(-replaced);
         } catch (IOException | RuntimeException e) {
+            size.addAndGet(-inBlocks(out.length));
             Files.deleteIfExists(draft);
             throw e;
         }
@@ -87,23 +137,31 @@ public final class FileAttachmentStore implements AttachmentStore {
     }
 
     /** Writes durably, and returns the name that the content chooses. */
-    private String writeDraft(Path draft, FileContent content) throws IOException {
-        try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
+    private String writeDraft(CountedFile out, FileContent content) throws IOException {
+        try (out) {
             String name = content.writeTo(out);
             if (name.startsWith(DATA_PREFIX) && directory.toFile().getUsableSpace() < RESERVE_BYTES) {
                 throw new IOException("attachments leave 256 MiB of the disk free");
+            } else if (name.startsWith(DATA_PREFIX)) {
+                requireWithinLimit(0);
             }
-            out.getFD().sync();
+            out.file.getFD().sync();
             return name;
         }
     }
 
     @Override
     public void write(String name, long position, byte[] bytes) throws IOException {
-        File target = requireDirectory().resolve(name).toFile();
-        try (RandomAccessFile file = new RandomAccessFile(target, "rwd")) { // "d": each write is durable
+        Path target = requireDirectory().resolve(name);
+        if (name.startsWith(SPOOL_PREFIX)) {
+            requireWithinLimit(bytes.length);
+        }
+        long before = roomOf(target);
+        try (RandomAccessFile file = new RandomAccessFile(target.toFile(), "rwd")) { // "d": each write is durable
             file.seek(position);
             file.write(bytes);
+        } finally {
+            size.addAndGet(roomOf(target) - before);
         }
         if (position == 0) { // the file may be new, and its name must be durable too
             sync(directory);
@@ -124,7 +182,10 @@ public final class FileAttachmentStore implements AttachmentStore {
     @Override
     public void delete(Collection<String> names) throws IOException {
         for (String name : names) {
-            Files.deleteIfExists(directory.resolve(name));
+            long room = roomOf(directory.resolve(name));
+            if (Files.deleteIfExists(directory.resolve(name))) {
+                size.addAndGet(-room);
+            }
         }
         if (!names.isEmpty()) {
             sync(requireDirectory());
@@ -153,6 +214,33 @@ public final class FileAttachmentStore implements AttachmentStore {
                     return null;
                 }
             });
+        }
+    }
+
+    /** A new file whose bytes count from the moment they are written. */
+    private final class CountedFile extends OutputStream {
+        private final FileOutputStream file;
+        private long length;
+
+        CountedFile(Path path) throws IOException {
+            this.file = new FileOutputStream(path.toFile());
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            size.addAndGet(inBlocks(length + count) - inBlocks(length));
+            length += count;
+            file.write(bytes, offset, count);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
         }
     }
 }

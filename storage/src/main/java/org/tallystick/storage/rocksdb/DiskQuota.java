@@ -2,43 +2,56 @@ package org.tallystick.storage.rocksdb;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import org.tallystick.spi.storage.StorageException;
 
-/** Bounds the files of one store. They are measured only when what was committed since could have filled the rest. */
+/**
+ * Bounds the files of one ledger: its store, and those beside it. The store is measured only when what was committed since could
+ * have filled the rest.
+ */
 final class DiskQuota {
-    /** The limit of a store without a quota. */
-    static final long NONE = Long.MAX_VALUE;
+    /**
+     * A quota.
+     *
+     * @param bytes that all files may have
+     * @param otherBytes the present size of the files beside the store
+     */
+    record Limit(long bytes, LongSupplier otherBytes) {
+        /** That of a store without a quota. */
+        static final Limit NONE = new Limit(Long.MAX_VALUE, () -> 0);
+    }
 
     /** A committed byte can stand in the vote journal, the write-ahead log, a sorted file and the result of a compaction. */
     private static final int COPIES = 4;
 
     private final Path directory;
-    private final long limit;
-    private long room; // guarded by this; what can be committed before the files are measured again
+    private final Limit limit;
+    private long estimate; // guarded by this; the most that the store can have
 
-    /** For the store in a directory, with the bytes that its files may have. */
-    DiskQuota(Path directory, long limit) {
+    /** For the store in a directory. */
+    DiskQuota(Path directory, Limit limit) {
         this.directory = directory;
         this.limit = limit;
+        this.estimate = limit.bytes(); // so the first commit measures
     }
 
     /** Counts a batch that is about to be committed; throws as {@link #requireRoom} does. */
     synchronized void charge(long bytes) {
-        if (room <= 0) {
+        if (estimate >= limit.bytes() - limit.otherBytes().getAsLong()) {
             requireRoom();
         }
-        room -= bytes;
+        estimate += COPIES * bytes;
     }
 
     /** Throws a {@link StorageException} of kind IO if the files have reached the quota. */
     synchronized void requireRoom() {
-        long used = limit == NONE ? 0 : usedBytes();
-        room = (limit - used) / COPIES;
-        if (used >= limit) {
+        estimate = limit.equals(Limit.NONE) ? 0 : usedBytes();
+        long others = limit.otherBytes().getAsLong();
+        if (estimate >= limit.bytes() - others) {
             throw new StorageException(
                     StorageException.Kind.IO,
-                    "the ledger in " + directory + " has " + used + " bytes, and its disk quota is " + limit
-                            + "; raise the quota");
+                    "the ledger in " + directory + " has " + estimate + " bytes in its store and " + others
+                            + " in other files, and its disk quota is " + limit.bytes() + "; raise the quota");
         }
     }
 

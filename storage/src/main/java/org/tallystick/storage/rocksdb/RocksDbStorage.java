@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Hash;
@@ -31,11 +32,15 @@ public final class RocksDbStorage implements Storage {
     private final RocksDbOptions options;
     private final Optional<StoreWitness> witness;
     private final RocksDbMemory memory;
-    private final long quota;
+    private final DiskQuota.Limit quota;
     private volatile boolean opened;
 
     private RocksDbStorage(
-            Path directory, RocksDbOptions options, Optional<StoreWitness> witness, RocksDbMemory memory, long quota) {
+            Path directory,
+            RocksDbOptions options,
+            Optional<StoreWitness> witness,
+            RocksDbMemory memory,
+            DiskQuota.Limit quota) {
         this.memory = memory;
         this.quota = quota;
         this.witness = witness;
@@ -55,7 +60,7 @@ public final class RocksDbStorage implements Storage {
                 options,
                 Optional.empty(),
                 RocksDbMemory.ofOneStore(options.blockCacheBytes()),
-                DiskQuota.NONE);
+                DiskQuota.Limit.NONE);
     }
 
     /**
@@ -83,10 +88,25 @@ public final class RocksDbStorage implements Storage {
      * @param bytes at least 4 MiB; the logs of a busy ledger alone can take 100 MiB
      */
     public RocksDbStorage quota(long bytes) {
+        return quota(bytes, () -> 0);
+    }
+
+    /**
+     * As {@link #quota(long)}, for the store and the ledger's other files together.
+     *
+     * @param otherBytes gives the size of those, such as attachments and lists. It is asked before each commit, on any thread, so it
+     *     should be quick
+     */
+    public RocksDbStorage quota(long bytes, LongSupplier otherBytes) {
         if (bytes < MIN_QUOTA) {
             throw new IllegalArgumentException("a disk quota must be at least " + MIN_QUOTA + " bytes, not " + bytes);
         }
-        return new RocksDbStorage(directory, options, witness, memory, bytes);
+        return new RocksDbStorage(
+                directory,
+                options,
+                witness,
+                memory,
+                new DiskQuota.Limit(bytes, Objects.requireNonNull(otherBytes, "otherBytes")));
     }
 
     /** Whether the directory has a ledger now, also a quarantined one. Changes nothing, whereas {@link #open} would make one. */

@@ -63,6 +63,50 @@ class FileAttachmentStoreTest extends AbstractAttachmentStoreContractTest {
         assertThat(directory()).isEmptyDirectory();
     }
 
+    private static AttachmentStore.FileContent file(String name, int bytes) {
+        return out -> {
+            out.write(new byte[bytes]);
+            return name;
+        };
+    }
+
+    @Test
+    void at_its_limit_it_refuses_attachments_but_writes_keys_and_logs() throws IOException {
+        FileAttachmentStore store = FileAttachmentStore.at(directory(), () -> 8_192);
+        store.open();
+        store.put(file("data-1", 4_097));
+
+        assertThat(store.freeBytes()).isZero();
+        assertThatThrownBy(() -> store.put(file("data-2", 1))).hasMessageContaining("disk quota");
+        assertThatThrownBy(() -> store.write("spool-2", 0, new byte[1])).hasMessageContaining("disk quota");
+        store.put(file("keys-0", 1));
+        store.write("log-1", 0, new byte[1]);
+
+        store.delete(List.of("data-1", "log-1"));
+        store.put(file("data-2", 1));
+    }
+
+    @Test
+    void its_size_follows_every_change_and_counts_a_file_that_is_being_written() throws IOException {
+        FileAttachmentStore store = FileAttachmentStore.at(directory());
+        store.open();
+        store.put(file("keys-0", 9_000));
+        store.put(file("keys-0", 1));
+        store.write("log-1", 0, new byte[4_096]);
+        store.write("log-1", 4_000, new byte[100]);
+        store.delete(List.of("missing"));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> store.put(out -> {
+                    out.write(1);
+                    assertThat(store.sizeInBytes()).isEqualTo(4 * 4_096);
+                    throw new IllegalStateException();
+                }));
+
+        assertThat(store.sizeInBytes()).isEqualTo(3 * 4_096);
+        store.open();
+        assertThat(store.sizeInBytes()).isEqualTo(3 * 4_096);
+    }
+
     @Test
     void a_directory_that_has_disappeared_is_not_made_again() throws IOException {
         AttachmentStore store = opened();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,22 @@ class SharedStoresTest {
         try (LedgerStore store = open(small.quota(64 * MIB))) {
             assertThat(store.get(ColumnFamily.BODIES, new byte[] {4})).isNull();
             store.commit(batch(4, 1));
+        }
+    }
+
+    @Test
+    void otherFilesCountTowardsTheQuotaAtOnce() {
+        AtomicLong others = new AtomicLong();
+        RocksDbStorage storage = storage("small").quota(64 * MIB, others::get);
+        try (LedgerStore store = open(storage)) {
+            store.commit(batch(0, 1));
+
+            others.set(64 * MIB);
+
+            assertThatThrownBy(() -> store.commit(batch(1, 1))).hasMessageContaining("67108864 in other files");
+            assertThatThrownBy(storage::probe).hasMessageContaining("raise the quota");
+            others.set(0);
+            storage.probe();
         }
     }
 

@@ -1,0 +1,101 @@
+package org.tallystick.node.internal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures the files in a node's directory, at most once a second. It leaves out the attachments, which can be very many and keep
+ * their own count. Safe for use by several threads.
+ */
+public final class DirectoryUsage {
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A directory with many files is measured less often: in one of this many parts of the time. */
+    private static final int PARTS_OF_TIME = 50;
+
+    /**
+     * The sizes of files, in bytes.
+     *
+     * @param store of the database and the vote journal
+     * @param other of all else, such as lists, anchors and a damaged database
+     */
+    public record Sizes(long store, long other) {
+        /** Both together. */
+        public long total() {
+            return store + other;
+        }
+    }
+
+    private final Path directory;
+    private final Path database;
+    private final Path votes;
+    private final Path attachments;
+    private final LongSupplier nanoTime;
+    private Sizes sizes; // guarded by this, as what follows; null before the first measurement
+    private long validUntil;
+
+    /** For a directory, and those of the store and the attachments in it. */
+    public DirectoryUsage(Path directory, Path store, Path attachments, LongSupplier nanoTime) {
+        this.directory = directory;
+        this.database = store.resolve("db");
+        this.votes = store.resolve("votes");
+        this.attachments = attachments;
+        this.nanoTime = nanoTime;
+    }
+
+    /** The last measurement, or a new one if that is too old. */
+    public synchronized Sizes now() {
+        long began = nanoTime.getAsLong();
+        if (sizes == null || began - validUntil >= 0) {
+            sizes = new Sizes(
+                    sizeOf(database, Set.of()) + sizeOf(votes, Set.of()),
+                    sizeOf(directory, Set.of(database, votes, attachments)));
+            validUntil = began + Math.max(MIN_INTERVAL_NANOS, PARTS_OF_TIME * (nanoTime.getAsLong() - began));
+        }
+        return sizes;
+    }
+
+    /** Follows no link below the root. Files that vanish meanwhile, or cannot be looked at, do not count. */
+    private static long sizeOf(Path root, Set<Path> leftOut) {
+        long[] sum = new long[1];
+        try {
+            Files.walkFileTree(
+                    root.resolve("."),
+                    new SimpleFileVisitor<>() { // the root itself may be a link
+                        @Override
+                        public FileVisitResult preVisitDirectory(Path found, BasicFileAttributes attributes) {
+                            return leftOut.contains(found.normalize())
+                                    ? FileVisitResult.SKIP_SUBTREE
+                                    : FileVisitResult.CONTINUE;
+                        }
+
+                        @Override
+                        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                            sum[0] += attributes.size();
+                            return FileVisitResult.CONTINUE;
+                        }
+
+                        @Override
+                        public FileVisitResult visitFileFailed(Path file, IOException e) {
+                            return FileVisitResult.CONTINUE;
+                        }
+
+                        @Override
+                        public FileVisitResult postVisitDirectory(Path found, IOException e) {
+                            return FileVisitResult.CONTINUE;
+                        }
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException("only the visitor could throw this", e);
+        }
+        return sum[0];
+    }
+}
