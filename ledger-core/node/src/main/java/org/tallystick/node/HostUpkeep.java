@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.tenant.PodSet;
+import org.tallystick.node.internal.tenant.StretchingPool;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.UpkeepThreads;
@@ -25,14 +26,13 @@ final class HostUpkeep {
     private static final int PARALLEL_MOVES = 2;
 
     /** Opening waits for the disk much of the time. */
-    private static final int PARALLEL_OPENINGS =
-            Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
+    static final int PARALLEL_OPENINGS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
 
     private final Tenants tenants;
     private final TenantMoves moves;
     private final PodSettings podSettings;
     private final UpkeepThreads threads;
-    private final Executor openings;
+    private final StretchingPool openings;
     private final Executor departures; // apart, so that a host that does not answer delays no opening
     private volatile Optional<PodSet> pods;
     private volatile List<String> warnings = List.of();
@@ -44,7 +44,7 @@ final class HostUpkeep {
         this.podSettings = podSettings;
         this.pods = podSettings.read();
         this.threads = threads;
-        this.openings = threads.pool("open", PARALLEL_OPENINGS);
+        this.openings = threads.stretchingPool("open", PARALLEL_OPENINGS);
         this.departures = threads.pool("move", PARALLEL_MOVES);
     }
 
@@ -68,37 +68,52 @@ final class HostUpkeep {
         CountDownLatch done = new CountDownLatch(all.size());
         all.forEach(tenant -> enqueue(tenants.slot(tenant.name()), openings, tenants::settle, done::countDown));
         try {
-            if (!done.await(LONGEST_START.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("{} tenants are still opening", done.getCount());
+            long began = System.nanoTime();
+            while (!done.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                openings.stretch(System.nanoTime());
+                if (System.nanoTime() - began >= LONGEST_START.toNanos()) {
+                    LOG.warn("{} tenants are still opening", done.getCount());
+                    break;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // they open all the same
         }
         warnings = look();
         hasStarted = true;
-        threads.repeat(INTERVAL, this::round);
+        threads.repeat(INTERVAL, () -> round(System.nanoTime()));
     }
 
-    private void round() {
+    /** One look at all tenants, at a time of {@link System#nanoTime}. What one of them throws is its own problem. */
+    void round(long now) {
         warnings = look();
-        long now = System.nanoTime();
+        openings.stretch(now);
         moves.link().closeOverdue(now);
         for (TenantRecord tenant : tenants.register().tenants()) {
             TenantSlot slot = tenants.slot(tenant.name());
-            slot.open().ifPresent(open -> open.announcer().check());
-            if (slot.lock.isLocked() || !slot.mayRetry(now)) {
-                continue;
+            try {
+                lookAfter(tenant, slot, now);
+            } catch (RuntimeException | LinkageError e) {
+                slot.failed(e);
             }
-            if (tenant.stage() == Stage.LEAVING || isMisplaced(tenant)) {
-                enqueue(slot, departures, this::depart, () -> {});
-            } else if (!tenants.isSettled(tenant) || slot.problem().isPresent()) {
-                enqueue(slot, openings, tenants::settle, () -> {});
-            }
+        }
+    }
+
+    private void lookAfter(TenantRecord tenant, TenantSlot slot, long now) {
+        slot.open().ifPresent(open -> open.announcer().check());
+        if (slot.lock.isLocked() || !slot.mayRetry(now)) {
+            return;
+        }
+        if (tenant.stage() == Stage.LEAVING || isMisplaced(tenant)) {
+            enqueue(slot, departures, this::depart, () -> {});
+        } else if (!tenants.isSettled(tenant) || slot.problem().isPresent()) {
+            enqueue(slot, openings, tenants::settle, () -> {});
         }
     }
 
     /** Reads the number of pods, and returns what needs an operator. A file that cannot be read changes nothing. */
     private List<String> look() {
+        tenants.register().reread();
         List<String> found = new ArrayList<>(tenants.register().problems());
         try {
             pods = podSettings.read();

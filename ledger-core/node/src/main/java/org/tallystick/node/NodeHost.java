@@ -224,7 +224,7 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /**
-     * Adds the ledger of a genesis, and opens it. May be repeated. It is refused if this host has had that ledger, or another
+     * Adds the ledger of a genesis, and opens it. A repetition changes no setting. It is refused if this host has had that ledger, or another
      * pod has; so all pods must run. If the directory of a stopped node of that ledger is in the tenant's place, it becomes the
      * tenant; its file of settings gets those of {@code own} that it lacks. A tenant that was added stays, also if it does not open.
      *
@@ -264,7 +264,7 @@ public final class NodeHost implements AutoCloseable {
     }
 
     private Tenant statusOf(TenantRecord tenant) {
-        Optional<Health> health = ledger(tenant.name()).map(Ledger::health);
+        Optional<Health> health = tenants.slot(tenant.name()).health();
         State whileHere = tenant.suspended() ? State.SUSPENDED : State.OPENING;
         State state = switch (tenant.stage()) {
             case HERE -> health.isPresent() ? State.OPEN : whileHere;

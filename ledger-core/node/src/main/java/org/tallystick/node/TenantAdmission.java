@@ -52,7 +52,7 @@ record TenantAdmission(
         values.putIfAbsent(Setting.PEERS.key(), String.join(",", peers));
         return add(name, genesis, values, draft -> {
             if (!grants.isEmpty()) {
-                FirstRoles.note(draft, own.equals(chosen.get(0)), SystemRuntime.CLOCK.instant(), grants);
+                FirstRoles.note(draft, chosen.get(0).governor().account(), SystemRuntime.CLOCK.instant(), grants);
             }
         });
     }
@@ -126,9 +126,9 @@ record TenantAdmission(
         }
         long generation;
         try {
-            if (isAdopted(wanted, genesis)) {
+            boolean isAdopted = isAdopted(wanted, genesis);
+            if (isAdopted) {
                 tenants.files().discardDraft(wanted);
-                addMissing(wanted.name(), settings);
             } else {
                 Path draft = tenants.files().newDraft(wanted);
                 GenesisFile.save(draft.resolve(Setting.GENESIS.preset()), genesis);
@@ -136,6 +136,9 @@ record TenantAdmission(
                 further.writeTo(draft);
             }
             generation = moves.claim(wanted, declaredLosses, pods.get());
+            if (isAdopted) { // only now, so that a refusal leaves the directory as it was
+                addMissing(wanted.name(), settings);
+            }
         } catch (IOException | RuntimeException e) {
             tenants.files().discardDraft(wanted);
             throw e;
@@ -156,10 +159,10 @@ record TenantAdmission(
     private boolean isAdopted(TenantRecord wanted, Genesis genesis) {
         Path directory = tenants.files().of(wanted.name());
         Path file = directory.resolve(Setting.GENESIS.preset());
-        if (Files.exists(directory)
-                && !(Files.exists(file) && GenesisFile.load(file).equals(genesis))) {
+        boolean isTaken = tenants.files().isTaken(wanted.name());
+        if (isTaken && !(Files.exists(file) && GenesisFile.load(file).equals(genesis))) {
             throw new LedgerException(directory + " has files, but not this genesis; move it away");
         }
-        return Files.exists(directory);
+        return isTaken;
     }
 }

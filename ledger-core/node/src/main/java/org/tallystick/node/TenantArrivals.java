@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,18 +25,30 @@ import org.tallystick.node.internal.tenant.TenantRegister;
  * <p>A hand-over holds the tenant's lock from its first answer until the record is written, and files come only after that answer.
  * So a refusal is final: no earlier attempt is still under way, and no later one comes once the sender has taken the tenant back.
  */
-record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implements HostLink.Handler {
+final class TenantArrivals implements HostLink.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(TenantArrivals.class);
 
     /** What an arrival leaves free on the disk for the other tenants. */
     private static final long RESERVE_BYTES = 64 << 20;
+
+    /** More than any tenant has, and small enough to be added up. */
+    private static final long MAX_BYTES = 1L << 50;
+
+    private final Tenants tenants;
+    private final Supplier<Optional<PodSet>> pods;
+    private final AtomicLong promised = new AtomicLong(); // the bytes of the arrivals that are under way
+
+    TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) {
+        this.tenants = tenants;
+        this.pods = pods;
+    }
 
     private TenantRegister register() {
         return tenants.register();
     }
 
     @Override
-    public Answer answer(Request request, HostConnection connection) throws IOException {
+    public Answer answer(Request request, HostConnection connection) {
         try {
             return switch (request.kind()) {
                 case CLAIM ->
@@ -45,6 +58,8 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
             };
         } catch (LedgerException e) { // never a refusal: the record that could not be read may say otherwise
             return Answer.of(Verdict.LATER, e.getMessage());
+        } catch (IOException | RuntimeException e) {
+            return Answer.of(Verdict.LATER, register().self() + " has failed: " + e);
         }
     }
 
@@ -53,7 +68,7 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
         if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
             return Answer.of(Verdict.LATER, register().self() + " does not count this tenant among its own");
         }
-        Optional<String> obstacle = obstacleTo(offer);
+        Optional<String> obstacle = obstacleTo(offer, promised.get());
         return obstacle.isPresent()
                 ? Answer.of(Verdict.REFUSED, obstacle.get())
                 : new Answer(Verdict.ACCEPTED, knownGeneration(offer.tenant()), "");
@@ -63,14 +78,16 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
         return register().of(tenant.chain()).map(TenantRecord::generation).orElse(0L);
     }
 
-    private Optional<String> obstacleTo(Request request) throws IOException {
+    private Optional<String> obstacleTo(Request request, long promisedToOthers) throws IOException {
         Path directory = tenants.files().of(request.tenant().name());
         Optional<String> inRegister = register().obstacleTo(request.tenant());
         if (inRegister.isPresent()) {
             return inRegister;
-        } else if (register().named(request.tenant().name()).isEmpty() && Files.exists(directory)) {
+        } else if (register().named(request.tenant().name()).isEmpty()
+                && tenants.files().isTaken(request.tenant().name())) {
             return Optional.of(register().self() + " has other files in " + directory);
-        } else if (Files.getFileStore(directory.getParent()).getUsableSpace() - RESERVE_BYTES < request.bytes()) {
+        } else if (Files.getFileStore(directory.getParent()).getUsableSpace() - RESERVE_BYTES - promisedToOthers
+                < request.bytes()) {
             return Optional.of(register().self() + " has no room for " + request.bytes() + " bytes");
         }
         return Optional.empty();
@@ -78,15 +95,20 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
 
     private Answer takeOver(Request request, HostConnection connection) throws IOException {
         TenantRecord sent = request.tenant();
+        if (sent.generation() == 0 || request.bytes() < 0 || request.bytes() > MAX_BYTES) {
+            // Generation 0 would pass for one that has been here, and the sender would remove its only copy.
+            return Answer.of(Verdict.LATER, "a hand-over has a generation from 1, and the size of its files");
+        }
         TenantSlot slot = tenants.slot(sent.name());
         if (!slot.lock.tryLock()) {
             return Answer.of(Verdict.LATER, register().self() + " is busy with this tenant");
         }
+        long promisedToOthers = promised.getAndAdd(request.bytes());
         try {
             if (knownGeneration(sent) >= sent.generation()) {
                 return Answer.of(Verdict.ACCEPTED, ""); // an earlier answer was lost
             }
-            Optional<String> obstacle = obstacleTo(request);
+            Optional<String> obstacle = obstacleTo(request, promisedToOthers);
             if (obstacle.isPresent()) {
                 return Answer.of(Verdict.REFUSED, obstacle.get());
             }
@@ -97,6 +119,7 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
             open(slot);
             return Answer.of(Verdict.ACCEPTED, "");
         } finally {
+            promised.addAndGet(-request.bytes());
             slot.lock.unlock();
         }
     }
@@ -113,7 +136,7 @@ record TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) implemen
     private void receive(Request request, HostConnection connection) throws IOException {
         try {
             connection.receive(request, tenants.files().newDraft(request.tenant()));
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn("the tenant {} has not arrived: {}", request.tenant().name(), e.toString());
             tenants.files().discardDraft(request.tenant());
             throw e;

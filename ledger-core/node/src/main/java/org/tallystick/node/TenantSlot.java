@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.ReadinessAnnouncer;
@@ -47,6 +48,16 @@ final class TenantSlot {
 
     Optional<String> problem() {
         return problem;
+    }
+
+    /** The health of the ledger while it is open. If a service of the application throws for it, that is the tenant's problem. */
+    Optional<Health> health() {
+        try {
+            return open.map(tenant -> tenant.ledger().health());
+        } catch (RuntimeException | LinkageError e) {
+            failed(e);
+            return Optional.empty();
+        }
     }
 
     /** Whether the ledger is open, and has no fault that reopening could mend. */

@@ -84,9 +84,15 @@ final class Tenants {
     void admit(TenantRecord tenant) throws IOException {
         try {
             register.admit(tenant);
-        } catch (LedgerException refused) { // after a failed write the draft stays, since the record may exist
+        } catch (LedgerException refused) {
             files.discardDraft(tenant);
             throw refused;
+        } catch (IOException e) {
+            // The record may exist all the same. If that cannot be known, this throws, and the draft stays.
+            if (register.of(tenant.chain()).filter(tenant::equals).isEmpty()) {
+                files.discardDraft(tenant);
+            }
+            throw e;
         }
     }
 

@@ -1,8 +1,10 @@
 package org.tallystick.projection;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Describes failures for health, which is public. A driver's message can quote rows and addresses; it stands in the log. */
 final class SqlFaults {
@@ -18,6 +20,8 @@ final class SqlFaults {
 
     /** An undefined table and an undefined column in PostgreSQL, and either in H2. */
     private static final Pattern MISSING_OBJECT = Pattern.compile("42P01|42703|42S.*");
+
+    private static final int MAX_CAUSES = 20;
 
     private SqlFaults() {}
 
@@ -39,7 +43,15 @@ final class SqlFaults {
         if (state.equals(SqlSession.MISMATCH)) {
             return sql.getMessage();
         }
-        return meaning(state) + " (SQL state " + state + "); see the log";
+        boolean isOfFiles = state.matches("HY000|90028|90031") && isCausedByIo(sql); // H2's own states
+        return (isOfFiles ? "its files cannot be used, as on a full disk" : meaning(state)) + " (SQL state " + state
+                + "); see the log";
+    }
+
+    private static boolean isCausedByIo(Throwable fault) {
+        return Stream.iterate(fault, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(IOException.class::isInstance);
     }
 
     /** Whether a table or column that a statement names is missing. */

@@ -2,6 +2,7 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,5 +52,14 @@ class SqlFaultsTest {
     @CsvSource({"42P01, true", "42703, true", "42S02, true", "42501, false", ", false"})
     void aMissingTableOrColumnIsRecognisedInBothDatabases(String state, boolean missing) {
         assertThat(SqlFaults.isMissingObject(fault(state))).isEqualTo(missing);
+    }
+
+    @Test
+    void aFailureOfTheFilesOfH2PointsToTheDisk() {
+        Throwable cause = new IllegalStateException(new IOException("No space left on device"));
+
+        assertThat(SqlFaults.describe(new SQLException("general", "HY000", cause)))
+                .contains("full disk");
+        assertThat(SqlFaults.describe(new SQLException("general", "HY000"))).doesNotContain("disk");
     }
 }

@@ -20,6 +20,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
@@ -35,8 +36,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Grants the first roles of a template, for which a genesis has no place. The first founder proposes them, and each other founder
- * approves a proposal with exactly the calls that its own template gave. A host votes once, in the first epoch and within 30 days;
- * until then a file in the tenant's directory holds the calls.
+ * approves that founder's proposal if it has exactly the calls that its own template gave, to be made at once. A host votes once, in the
+ * first epoch and within 30 days; until then a file in the tenant's directory holds the calls.
  */
 public final class FirstRoles implements LedgerService {
     private static final String FILE = "first-roles.json";
@@ -44,21 +45,25 @@ public final class FirstRoles implements LedgerService {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-    private record Duty(boolean proposes, Instant until, List<Grant> grants) {}
+    /** Each call that reverts makes a block, so a host whose account may not vote gives up until the tenant is reopened. */
+    private static final int MAX_REVERTS = 3;
+
+    private record Duty(AccountId proposer, Instant until, List<Grant> grants) {}
 
     private final Path file;
     private final Function<Ledger, AccountClient> account;
     private volatile Optional<String> waitsFor = Optional.of("they are being decided");
     private volatile NodeRuntime runtime;
     private Executor steps;
+    private int reverts; // only within steps
 
     private FirstRoles(Path file, Function<Ledger, AccountClient> account) {
         this.file = file;
         this.account = account;
     }
 
-    /** Notes the duty in the directory or draft of a tenant. */
-    public static void note(Path directory, boolean proposes, Instant now, List<Grant> grants) throws IOException {
+    /** Notes the duty in the directory or draft of a tenant; {@code proposer} is the first founder's account. */
+    public static void note(Path directory, AccountId proposer, Instant now, List<Grant> grants) throws IOException {
         List<Map<String, Object>> items = grants.stream()
                 .map(grant -> object(
                         "role", grant.holder().role(),
@@ -69,7 +74,7 @@ public final class FirstRoles implements LedgerService {
         long until = now.plus(TERM).toEpochMilli();
         FileTrees.write(
                 directory.resolve(FILE),
-                JsonText.print(object("proposes", proposes, "until_ms", until, "grants", items)));
+                JsonText.print(object("proposer", proposer.toString(), "until_ms", until, "grants", items)));
     }
 
     /** The service for a tenant that still has the duty. */
@@ -80,7 +85,7 @@ public final class FirstRoles implements LedgerService {
 
     private Duty read() throws IOException, MalformedException {
         Map<String, JsonNode> duty =
-                JsonText.parse(Files.readAllBytes(file)).object(Set.of("proposes", "until_ms", "grants"));
+                JsonText.parse(Files.readAllBytes(file)).object(Set.of("proposer", "until_ms", "grants"));
         List<Grant> grants = new ArrayList<>();
         for (JsonNode item : duty.get("grants").list(Proposal.MAX_CALLS)) {
             Map<String, JsonNode> grant = item.object(Set.of("role", "account", "scope", "up_to"));
@@ -92,7 +97,7 @@ public final class FirstRoles implements LedgerService {
                     new AccessContract.Terms(Optional.empty(), upTo)));
         }
         Instant until = Instant.ofEpochMilli(duty.get("until_ms").number(0, Long.MAX_VALUE));
-        return new Duty(duty.get("proposes").truth(), until, grants);
+        return new Duty(AccountId.fromHex(duty.get("proposer").text()), until, grants);
     }
 
     @Override
@@ -111,6 +116,12 @@ public final class FirstRoles implements LedgerService {
             }
         } catch (InterruptedException e) {
             return; // the tenant closes
+        } catch (RevertedException e) {
+            boolean givesUp = ++reverts == MAX_REVERTS;
+            waitsFor = Optional.of((givesUp ? "this host has given up after " : "") + e);
+            if (givesUp) {
+                return;
+            }
         } catch (IOException | MalformedException | ExecutionException | RuntimeException e) {
             waitsFor = Optional.of(e.toString());
         }
@@ -126,6 +137,8 @@ public final class FirstRoles implements LedgerService {
         Proposal own = ledger.governance().proposal(duty.grants().toArray(Call<?>[]::new));
         // Read before the roles, so that a proposal which is carried out in between is seen in one of the two.
         Optional<OpenProposal> open = ledger.governance().status().get().orElseThrow().open().stream()
+                .filter(other -> other.proposer().equals(duty.proposer()))
+                .filter(other -> other.proposal().atHeight() == 0) // else it could bring back roles that were revoked
                 .filter(other -> other.proposal().calls().equals(own.calls()))
                 .findFirst();
         if (own.epoch() > 0
@@ -141,7 +154,7 @@ public final class FirstRoles implements LedgerService {
                 await(governor.call(new GovernanceContract.Approve(
                         open.get().proposer(), open.get().id())));
             }
-        } else if (duty.proposes()) {
+        } else if (duty.proposer().equals(governor.id())) {
             await(governor.call(new GovernanceContract.Propose(own)));
         } else {
             return Optional.of("the first founder has not proposed those of this host's template");

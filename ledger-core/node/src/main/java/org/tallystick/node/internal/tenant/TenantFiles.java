@@ -3,6 +3,7 @@ package org.tallystick.node.internal.tenant;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,11 @@ public record TenantFiles(Path home) {
     /** The directory of a tenant. */
     public Path of(String name) {
         return tenants().resolve(TenantNames.require(name));
+    }
+
+    /** Whether anything is in the place of a tenant's directory, if only a broken link. */
+    public boolean isTaken(String name) {
+        return Files.exists(of(name), LinkOption.NOFOLLOW_LINKS);
     }
 
     private Path tenants() {
@@ -98,8 +104,7 @@ public record TenantFiles(Path home) {
 
     /** Notes for good that a ledger which began with one validator has had several. */
     public void noteNotAlone(String name) throws IOException {
-        FileTrees.write(
-                of(name).resolve(NOT_ALONE), "This ledger has had several validators, so a restore keeps the votes.\n");
+        FileTrees.write(of(name).resolve(NOT_ALONE), ""); // empty, so that a full disk takes it
     }
 
     /** Whether the ledger in the directory of a tenant has never had more than one validator, as far as this was noted. */

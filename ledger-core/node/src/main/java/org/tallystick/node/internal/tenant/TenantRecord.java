@@ -34,9 +34,12 @@ public record TenantRecord(Hash chain, String name, Stage stage, long generation
         }
     }
 
-    /** Checks the name, which becomes a path. */
+    /** Checks the name, which becomes a path, and the generation, which must be read again. */
     public TenantRecord {
         TenantNames.require(name);
+        if (generation < 0) {
+            throw new IllegalArgumentException("the generation of " + name + " cannot be " + generation);
+        }
     }
 
     /** The same in another stage. */

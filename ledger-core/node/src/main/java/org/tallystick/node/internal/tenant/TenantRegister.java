@@ -37,6 +37,7 @@ public final class TenantRegister implements AutoCloseable {
     private final Path directory;
     private final FileChannel lock;
     private final HostRef self;
+    private final SpareFiles spares; // guarded by this
     private final Map<Hash, TenantRecord> byChain = new HashMap<>(); // guarded by this
     private final NavigableMap<String, TenantRecord> withFiles = new ConcurrentSkipListMap<>(); // written under this
 
@@ -47,6 +48,7 @@ public final class TenantRegister implements AutoCloseable {
         this.directory = directory;
         this.lock = lock;
         this.self = self;
+        this.spares = new SpareFiles(directory);
     }
 
     /**
@@ -71,6 +73,7 @@ public final class TenantRegister implements AutoCloseable {
                     register.load(Hash.fromHex(file.replace(SUFFIX, "")));
                 }
             }
+            register.spares.replenish();
             return register;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -152,16 +155,36 @@ public final class TenantRegister implements AutoCloseable {
         return List.copyOf(doubtful.values());
     }
 
-    /** Replaces the record of a ledger; it is on the disk when this returns. */
+    /** Reads the records again that are not known for certain, since the disk or an operator may have mended them. */
+    public void reread() {
+        List.copyOf(doubtful.keySet()).forEach(this::load);
+    }
+
+    /**
+     * Replaces the record of a ledger; it is on the disk when this returns. That of a tenant can be replaced on a full disk too, so
+     * that it can be destroyed or moved away.
+     */
     public synchronized void put(TenantRecord next) throws IOException {
         try {
-            FileTrees.write(fileOf(next.chain()), next.toJson());
+            write(next);
         } catch (IOException e) {
             doubtful.put(next.chain(), "The record " + fileOf(next.chain()) + " cannot be written: " + e.getMessage());
             throw e;
         }
         doubtful.remove(next.chain());
         remember(next);
+        spares.replenish();
+    }
+
+    private void write(TenantRecord next) throws IOException {
+        try {
+            FileTrees.write(fileOf(next.chain()), next.toJson());
+        } catch (IOException e) {
+            TenantRecord before = byChain.get(next.chain());
+            if (before == null || !before.stage().hasFiles() || !spares.replace(fileOf(next.chain()), next.toJson())) {
+                throw e;
+            }
+        }
     }
 
     /** Records a tenant that begins here, unless the {@link #obstacleTo} it has appeared meanwhile. */

@@ -30,6 +30,15 @@ public final class UpkeepThreads implements AutoCloseable {
 
     /** An executor for tasks that block. Callers bound what waits in it; a task that comes after {@link #close} is dropped. */
     public Executor pool(String name, int size) {
+        return newPool(name, size);
+    }
+
+    /** The same for tasks of which some may hang. */
+    public StretchingPool stretchingPool(String name, int size) {
+        return new StretchingPool(newPool(name, size));
+    }
+
+    private ThreadPoolExecutor newPool(String name, int size) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 size,
                 size,

@@ -1,0 +1,139 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.node.TestHost.patiently;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.NodeHost.State;
+
+/** What {@link FullDiskIT} does to a host whose directory has a small file system to itself. */
+final class FullDiskScenario {
+    private static final String NO_SPACE = "No space left on device";
+
+    private final TestHost us;
+    private final TestHost other;
+    private final LedgerTemplate template;
+
+    private FullDiskScenario(TestHost us, TestHost other) {
+        this.us = us;
+        this.other = other;
+        this.template = us.template();
+    }
+
+    /** Takes a directory on the small file system, and one with room. */
+    public static void main(String[] directories) throws IOException {
+        try (TestHost us = TestHost.withNewKeys(Path.of(directories[0], "us"), Map.of());
+                TestHost other = us.sibling(Path.of(directories[1]), Map.of())) {
+            new FullDiskScenario(us.start(), other.start()).run();
+        }
+    }
+
+    private void run() throws IOException {
+        us.host.found("busy", template, List.of("us"), Map.of("projection", "true"));
+        for (String name : List.of("paused", "leaving", "large")) {
+            us.foundAlone(name, template);
+        }
+        other.foundAlone("coming", template);
+        long acknowledged = us.write("busy");
+        long ofLeaving = us.write("leaving");
+
+        us.names().forEach(us.host::suspend); // one that runs could give room back at any moment
+        fillDisk();
+        additionsAreRefusedWhole();
+
+        Files.delete(filling());
+        List.of("busy", "paused", "leaving").forEach(us.host::resume);
+        Ledger busy = us.running("busy");
+        fillDisk();
+        tenantsAreSuspendedAndMovedAway(ofLeaving);
+        aRunningTenantStallsAndIsRead(busy);
+        theHostStartsAgain();
+
+        fillDisk();
+        us.host.destroy("large");
+
+        assertThat(us.write("busy")).isGreaterThan(acknowledged);
+        Projection lists = us.running("busy").service(Projection.class).orElseThrow();
+        patiently()
+                .until(() -> lists.lag().blocks() == 0 && lists.lag().problem().isEmpty());
+        us.host.resume("paused");
+        us.write("paused");
+        us.foundAlone("new", template);
+        assertThat(us.names()).containsExactly("busy", "new", "paused");
+        assertThat(us.host.warnings()).isEmpty();
+    }
+
+    private Path filling() {
+        return us.directoryOf("large").resolve("filling");
+    }
+
+    /** Makes the tenant {@code large} take all room, also what the others have given back. */
+    private void fillDisk() throws IOException {
+        try (OutputStream out = new FileOutputStream(filling().toFile(), true)) {
+            byte[] block = new byte[64 << 10];
+            while (true) {
+                out.write(block);
+            }
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining(NO_SPACE);
+        }
+    }
+
+    private void additionsAreRefusedWhole() throws IOException {
+        Genesis genesis = template.genesis("new", List.of("us"));
+        assertThatThrownBy(() -> us.foundAlone("new", template)).hasMessageContaining(NO_SPACE);
+        assertThatThrownBy(() -> us.host.add("new", genesis, Map.of())).hasMessageContaining(NO_SPACE);
+        assertThatThrownBy(() -> us.host.configure("paused", Map.of("quota-mb", "50")))
+                .hasMessageContaining(NO_SPACE);
+        assertThatThrownBy(() -> other.host.move("coming", us.host.moveAddress().orElseThrow()))
+                .hasMessageContaining("has no room");
+
+        assertThat(us.names()).containsExactly("busy", "large", "leaving", "paused");
+        assertThat(us.settings.file("drafts")).isEmptyDirectory();
+        assertThat(us.host.configuration("paused")).doesNotContainKey("quota-mb");
+        other.write("coming");
+    }
+
+    private void tenantsAreSuspendedAndMovedAway(long ofLeaving) throws IOException {
+        us.host.suspend("paused");
+        fillDisk();
+        us.host.move("leaving", other.host.moveAddress().orElseThrow());
+        fillDisk();
+
+        assertThat(us.directoryOf("leaving")).doesNotExist();
+        assertThat(other.write("leaving")).isGreaterThan(ofLeaving);
+    }
+
+    /** Its logs have room in advance, so it takes some calls to reach the end of that. */
+    private void aRunningTenantStallsAndIsRead(Ledger busy) {
+        patiently().until(() -> {
+            fillDisk();
+            var unused = us.settings.client(busy).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
+            return !busy.health().isRunning();
+        });
+        System.out.println("## stalled at " + busy.head().height());
+        patiently().untilAsserted(() -> assertThat(busy.health().describe()).contains("The disk cannot be written"));
+        assertThat(busy.chain().block(1).join()).isPresent();
+    }
+
+    private void theHostStartsAgain() throws IOException {
+        us.host.close();
+        fillDisk();
+        us.start();
+
+        assertThat(us.host.tenant("busy").orElseThrow().describe()).contains("the disk is full");
+        assertThat(us.host.tenant("paused").orElseThrow().state()).isEqualTo(State.SUSPENDED);
+    }
+}

@@ -1,0 +1,192 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.tallystick.node.TestHost.patiently;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerService;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.node.internal.tenant.HostLink;
+import org.tallystick.node.internal.tenant.HostTls;
+import org.tallystick.node.internal.tenant.TenantRecord;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.UpkeepThreads;
+
+/** The rounds of a host, which the test starts and dates itself. */
+class HostUpkeepTest {
+    @TempDir
+    private static Path directory;
+
+    private static TestHost us;
+    private static HostTls tls;
+
+    private final UpkeepThreads threads = new UpkeepThreads();
+    private final CompletableFuture<Void> endOfTest = new CompletableFuture<>();
+    private volatile BiConsumer<String, LedgerBuilder> beforeOpening;
+    private TenantRegister register;
+    private SharedResources resources;
+    private Tenants tenants;
+    private HostUpkeep upkeep;
+
+    @BeforeAll
+    static void makeKeys() {
+        us = TestHost.withNewKeys(directory, Map.of());
+        tls = new HostTls(us.settings.identity().nodeKey(), us.settings.secret(Setting.PASSPHRASE_FILE));
+    }
+
+    @AfterAll
+    static void closeKeys() {
+        us.close();
+    }
+
+    @BeforeEach
+    void assemble() throws IOException {
+        register = TenantRegister.open(us.settings.file("register"), "");
+        resources = new SharedResources(
+                us.settings,
+                new SharedResources.Additions(
+                        List.of(), Optional.empty(), List.of((name, node) -> beforeOpening.accept(name, node))));
+        tenants = new Tenants(us.settings, register, resources);
+        tenants.files().prepare(register);
+        TenantMoves moves = new TenantMoves(tenants, new HostLink(tls, "us"));
+        upkeep = new HostUpkeep(tenants, moves, new PodSettings(us.settings), threads);
+    }
+
+    @AfterEach
+    void takeApart() throws IOException {
+        endOfTest.cancel(false);
+        upkeep.closeTenants();
+        threads.close();
+        resources.close();
+        register.close();
+        FileTrees.delete(us.settings.file("register"));
+        FileTrees.delete(us.settings.file("tenants"));
+    }
+
+    private TenantRecord record(String name, Stage stage) throws IOException {
+        Genesis genesis = us.template().genesis(name, List.of("us"));
+        GenesisFile.save(Files.createDirectory(us.directoryOf(name)).resolve("genesis.json"), genesis);
+        TenantRecord tenant = new TenantRecord(GenesisCodec.chainId(genesis), name, stage, 0, register.self(), false);
+        register.put(tenant);
+        return tenant;
+    }
+
+    /** Runs rounds an hour from now, when every pause is over. */
+    private void roundsUntil(Callable<Boolean> condition) {
+        patiently().until(() -> {
+            upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
+            return condition.call();
+        });
+    }
+
+    private void anotherTenantIsLookedAfter() throws IOException {
+        record("last", Stage.DESTROYING);
+        roundsUntil(() -> register.named("last").isEmpty());
+        assertThat(us.directoryOf("last")).doesNotExist();
+    }
+
+    @Test
+    void tenantsThatHangInAllThreadsWhileTheyOpenHoldUpNoOtherAndAreNotOpenedTwice() throws IOException {
+        AtomicInteger hanging = new AtomicInteger();
+        beforeOpening = (name, node) -> {
+            hanging.incrementAndGet();
+            endOfTest.join();
+        };
+        for (int number = 0; number < HostUpkeep.PARALLEL_OPENINGS; number++) {
+            record("hanging-" + number, Stage.HERE);
+        }
+        roundsUntil(() -> hanging.get() == HostUpkeep.PARALLEL_OPENINGS);
+
+        anotherTenantIsLookedAfter();
+
+        assertThat(hanging).hasValue(HostUpkeep.PARALLEL_OPENINGS);
+    }
+
+    @Test
+    void aTenantThatFailsToOpenIsTriedAgainOnlyAfterItsPause() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        beforeOpening = (name, node) -> {
+            throw new AssertionError("attempt " + attempts.incrementAndGet());
+        };
+        record("failing", Stage.HERE);
+        TenantSlot slot = tenants.slot("failing");
+        long before = System.nanoTime();
+        upkeep.round(before);
+        patiently().until(() -> !slot.isQueued.get());
+
+        upkeep.round(before);
+
+        assertThat(slot.isQueued).isFalse();
+        assertThat(slot.problem()).contains("attempt 1");
+        roundsUntil(() -> attempts.get() > 1);
+    }
+
+    @Test
+    void aTenantWhoseServiceThrowsForItsHealthHasThatAsItsOwnProblem() throws IOException {
+        Thread test = Thread.currentThread();
+        beforeOpening = (name, node) -> node.service(new LedgerService() {
+            @Override
+            public void start(Ledger ledger) {}
+
+            @Override
+            public List<String> warnings() {
+                if (Thread.currentThread().equals(test)) {
+                    throw new IllegalStateException("a faulty service");
+                }
+                return List.of();
+            }
+
+            @Override
+            public void close() {}
+        });
+        record("faulty", Stage.HERE);
+        TenantSlot slot = tenants.slot("faulty");
+        roundsUntil(() -> slot.health().filter(Health::isRunning).isPresent());
+        patiently().until(() -> !slot.isQueued.get());
+        record("last", Stage.DESTROYING);
+
+        upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
+
+        patiently().until(() -> register.named("last").isEmpty());
+        assertThat(slot.problem()).contains("a faulty service");
+        assertThat(slot.health()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatCouldNotBeWrittenIsNoWarningOnceItCanBeRead() throws IOException {
+        TenantRecord away = record("away", Stage.AWAY);
+        FileTrees.delete(us.directoryOf("away"));
+        Path obstacle = us.settings.file("register").resolve(away.chain().toHex() + ".json.draft");
+        Files.createDirectories(obstacle.resolve("in the way"));
+        assertThatIOException().isThrownBy(() -> register.put(away.in(Stage.HERE)));
+
+        upkeep.round(System.nanoTime());
+
+        assertThat(upkeep.warnings()).isEmpty();
+        assertThat(register.of(away.chain())).contains(away);
+    }
+}
