@@ -59,15 +59,15 @@ final class FullDiskScenario {
         fillDisk();
         tenantsAreSuspendedAndMovedAway(ofLeaving);
         aRunningTenantStallsAndIsRead(busy);
-        theHostStartsAgain();
 
+        Files.delete(filling());
+        acknowledged = theBusyTenantGoesOnFrom(acknowledged);
+
+        theHostStartsAgain();
         fillDisk();
         us.host.destroy("large");
 
-        assertThat(us.write("busy")).isGreaterThan(acknowledged);
-        Projection lists = us.running("busy").service(Projection.class).orElseThrow();
-        patiently()
-                .until(() -> lists.lag().blocks() == 0 && lists.lag().problem().isEmpty());
+        theBusyTenantGoesOnFrom(acknowledged);
         us.host.resume("paused");
         us.write("paused");
         us.foundAlone("new", template);
@@ -116,16 +116,26 @@ final class FullDiskScenario {
         assertThat(other.write("leaving")).isGreaterThan(ofLeaving);
     }
 
-    /** Its logs have room in advance, so it takes some calls to reach the end of that. */
     private void aRunningTenantStallsAndIsRead(Ledger busy) {
         patiently().until(() -> {
             fillDisk();
             var unused = us.settings.client(busy).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return !busy.health().isRunning();
         });
-        System.out.println("## stalled at " + busy.head().height());
         patiently().untilAsserted(() -> assertThat(busy.health().describe()).contains("The disk cannot be written"));
         assertThat(busy.chain().block(1).join()).isPresent();
+    }
+
+    /** Returns the height that it has reached, with its lists. */
+    private long theBusyTenantGoesOnFrom(long acknowledged) {
+        Ledger busy = us.running("busy");
+        assertThat(busy.head().height()).isGreaterThanOrEqualTo(acknowledged);
+        // A call from before the stall may still become final, and take this one's sequence number.
+        long height = patiently().ignoreExceptions().until(() -> us.write("busy"), reached -> reached > acknowledged);
+        Projection lists = busy.service(Projection.class).orElseThrow();
+        patiently()
+                .until(() -> lists.lag().blocks() == 0 && lists.lag().problem().isEmpty());
+        return height;
     }
 
     private void theHostStartsAgain() throws IOException {
