@@ -11,6 +11,7 @@ Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
+const { sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
@@ -119,4 +120,12 @@ test('the proof of a failed step does not look like a success', () => {
   assert.equal(hadNoEffect(endedWith('StepDone')), false);
   assert.equal(hadNoEffect({ status: 'REVERTED', events: [] }), true);
   assert.equal(hadNoEffect({}), false); // the proof of a row
+});
+
+test('after a conviction an amount to unbond is still tokens, and not shares', () => {
+  const bonded = { shares: '1000', amount: '900' };
+
+  assert.equal(sharesFor('900', bonded), '1000');
+  assert.equal(sharesFor('1', bonded), '2');
+  assert.equal(sharesFor('5', undefined), '5');
 });

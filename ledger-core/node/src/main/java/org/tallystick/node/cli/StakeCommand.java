@@ -1,6 +1,7 @@
 package org.tallystick.node.cli;
 
 import java.io.IOException;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,11 +14,13 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.staking.StakingRecords.Bond;
+import org.tallystick.contract.staking.StakingRecords.BondedStake;
 import org.tallystick.contract.staking.StakingRecords.Claim;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Register;
 import org.tallystick.contract.staking.StakingRecords.Resume;
+import org.tallystick.contract.staking.StakingRecords.Stakes;
 import org.tallystick.contract.staking.StakingRecords.StakesOf;
 import org.tallystick.contract.staking.StakingRecords.Summary;
 import org.tallystick.contract.staking.StakingRecords.Unbond;
@@ -95,12 +98,32 @@ final class StakeCommand implements Remote {
         return switch (words.get(0) + "/" + (words.size() - 1)) {
             case "register/1" -> registration(node, sender);
             case "bond/2" -> new Bond(operator(summary), amount());
-            case "unbond/2" -> new Unbond(operator(summary), amount());
+            case "unbond/2" ->
+                unbonding(
+                        operator(summary),
+                        amount(),
+                        node.ledger().query(new StakesOf(sender)).join());
             case "withdraw/1" -> new Withdraw(operator(summary));
             case "claim/1" -> new Claim(operator(summary));
             case "resume/0" -> new Resume();
             default -> throw Exit.USAGE.because("write one of: " + ACTIONS);
         };
+    }
+
+    /** People name tokens, and the contract takes shares, which are worth less than a unit after a conviction. */
+    static Unbond unbonding(AccountId operator, Amount amount, Stakes stakes) {
+        Optional<BondedStake> listed = stakes.bonded().stream()
+                .filter(stake -> stake.operator().equals(operator))
+                .findFirst();
+        if (listed.isEmpty()) {
+            return new Unbond(operator, amount); // none, or beyond those that are listed; the contract knows
+        }
+        BondedStake bonded = listed.get();
+        if (amount.compareTo(bonded.amount()) > 0) {
+            throw Exit.USAGE.because("this account has only " + bonded.amount() + " bonded to that validator");
+        }
+        return new Unbond(
+                operator, amount.times(bonded.shares().units(), bonded.amount().units(), RoundingMode.UP));
     }
 
     private String advice() {

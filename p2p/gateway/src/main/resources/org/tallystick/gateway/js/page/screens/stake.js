@@ -31,13 +31,21 @@ import { ABSENT } from '../values.js';
 
 /**
  * @typedef {object} Stakes
- * @property {{operator: string, amount: string, rewards: string}[]} bonded
+ * @property {{operator: string, shares: string, amount: string, rewards: string}[]} bonded
  * @property {{operator: string, amount: string, releasedAt?: string}[]} unbonding
  */
 
 /** @returns {Promise<Summary>} */
 function readSummary() {
   return session.client.query('staking', 'Overview');
+}
+
+/**
+ * @param {string} account
+ * @returns {Promise<Stakes>}
+ */
+function readStakes(account) {
+  return session.client.query('staking', 'StakesOf', { account });
 }
 
 /** @param {number} part from 0 to 1 */
@@ -111,11 +119,7 @@ function termsCard({ terms }) {
 
 /** @param {string} account */
 async function ownStakes(account) {
-  /** @type {[Summary, Stakes]} */
-  const [{ candidates }, { bonded, unbonding }] = await Promise.all([
-    readSummary(),
-    session.client.query('staking', 'StakesOf', { account }),
-  ]);
+  const [{ candidates }, { bonded, unbonding }] = await Promise.all([readSummary(), readStakes(account)]);
   const nameOf = (/** @type {string} */ operator) =>
     candidates.find((profile) => profile.operator === operator)?.candidate.validator.name ?? short(operator);
   const rows = [
@@ -137,10 +141,24 @@ async function ownStakes(account) {
 }
 
 /**
+ * People name tokens, and the contract takes shares, which are worth less than a unit after a conviction.
+ * @param {string} amount
+ * @param {{shares: string, amount: string}} [bonded] the stake from which it is taken
+ */
+export function sharesFor(amount, bonded) {
+  if (!bonded || bonded.amount === '0') {
+    return amount;
+  }
+  const worth = BigInt(bonded.amount);
+  return String((BigInt(amount) * BigInt(bonded.shares) + worth - 1n) / worth);
+}
+
+/**
  * @param {Summary} summary
+ * @param {string} account
  * @returns {Child}
  */
-function stakeForm({ candidates }) {
+function stakeForm({ candidates }, account) {
   const options = candidates.map(({ operator, candidate }) =>
     el('option', { value: operator }, candidate.validator.name),
   );
@@ -149,6 +167,11 @@ function stakeForm({ candidates }) {
   const result = output();
   const call = (/** @type {string} */ name, fields = {}) =>
     send('staking', name, { operator: choice.value, ...fields });
+  const unbond = async () => {
+    const [operator, tokens] = [choice.value, amount.value];
+    const bonded = (await readStakes(account)).bonded.find((stake) => stake.operator === operator);
+    return call('Unbond', { operator, shares: sharesFor(tokens, bonded) });
+  };
   const fields = el(
     'div.row.filter',
     el('label', t('stake.validator'), choice),
@@ -161,7 +184,7 @@ function stakeForm({ candidates }) {
     el(
       'div.row',
       actionButton(t('stake.bond'), result, async () => call('Bond', { amount: amount.value })),
-      secondaryButton(t('stake.unbond'), result, async () => call('Unbond', { shares: amount.value })),
+      secondaryButton(t('stake.unbond'), result, unbond),
     ),
   );
   const withoutAmount = el(
@@ -177,7 +200,7 @@ async function ownCard() {
   if (!account) {
     return card(t('stake.mine'), note('warn', phrase('form.needKey', { link: link('key', t('key.title')) })));
   }
-  return card(t('stake.mine'), await live(async () => ownStakes(account)), stakeForm(await readSummary()));
+  return card(t('stake.mine'), await live(async () => ownStakes(account)), stakeForm(await readSummary(), account));
 }
 
 /** @returns {Promise<Screen>} */

@@ -14,7 +14,9 @@ export const STAKE_EN = {
   'stake.ofOperator': '{amount} own',
   'stake.rewards': 'Rewards',
   'stake.commission': 'Commission',
-  'stake.hint': 'Amounts are in {symbol}. Rewards are all fees that a validator and its delegators have earned so far.',
+  'stake.hint':
+    'Amounts are in {symbol}. Rewards are all fees that a validator and its delegators have earned so far. ' +
+    'Its part of a round that it has not signed is burned.',
   'stake.token': 'The token {symbol}',
   'stake.supply': 'Supply',
   'stake.collected': 'Fees to be shared',

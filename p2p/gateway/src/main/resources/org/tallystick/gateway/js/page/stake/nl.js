@@ -15,7 +15,8 @@ export const STAKE_NL = {
   'stake.rewards': 'Beloning',
   'stake.commission': 'Commissie',
   'stake.hint':
-    'Bedragen zijn in {symbol}. De beloning is alles wat een validator en zijn inzetters tot nu toe aan vergoedingen kregen.',
+    'Bedragen zijn in {symbol}. De beloning is alles wat een validator en zijn inzetters tot nu toe aan vergoedingen kregen. ' +
+    'Zijn deel van een ronde die hij niet tekende, wordt vernietigd.',
   'stake.token': 'De munt {symbol}',
   'stake.supply': 'In omloop',
   'stake.collected': 'Nog te verdelen',
