@@ -242,6 +242,15 @@ final class EventCarrier {
     }
 
     private void report(long head) {
+        if (position.height() > head) {
+            status.warn(
+                    Concern.AHEAD,
+                    "has handled block " + position.height()
+                            + ", and waits since this node has fewer. Let the node catch"
+                            + " up. If a recovery has removed those blocks, run a relay with another account.");
+        } else {
+            status.clear(Concern.AHEAD);
+        }
         List<Delivery> waiting = parked.all();
         status.setBacklog(Math.max(0, head - position.height()), waiting.size());
         if (waiting.isEmpty()) {

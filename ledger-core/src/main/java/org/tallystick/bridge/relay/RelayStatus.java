@@ -20,7 +20,8 @@ final class RelayStatus {
         EXPIRING,
         PARKED,
         GIVEN_UP,
-        PRUNED
+        PRUNED,
+        AHEAD
     }
 
     private final String source;

@@ -1,0 +1,148 @@
+package org.tallystick.bridge.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import org.example.post.Letterbox;
+import org.example.post.Outbox;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.Bookmark;
+import org.tallystick.bridge.BridgeContract.Delivery;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.testkit.MockSigner;
+
+/** Single rounds of a carrier, with a fault between or within them. A new carrier stands for a relay after a crash. */
+class EventCarrierTest {
+    private final RelayedLedger source = new RelayedLedger(new Outbox());
+    private final RelayedLedger target = new RelayedLedger(new Letterbox());
+    private final RelayStatus status = new RelayStatus("delft");
+    private final RelaySource reader = new RelaySource(source.ledger);
+    private final RelayTarget writer =
+            new RelayTarget(target.ledger, target.ledger.account(MockSigner.numbered(1)), "delft");
+    private final List<RelayRoute> routes = List.of(RelayRoute.of(
+            new RelayRoute.Names(new ContractId("outbox"), new ContractId("inbox"), "Receive"),
+            target.ledger.state().schemas()));
+    private final EventCarrier carrier = new EventCarrier(writer, status);
+
+    @BeforeEach
+    void register() {
+        target.register(source, Duration.ZERO, Duration.ofDays(30));
+    }
+
+    @AfterEach
+    void close() {
+        source.close();
+        target.close();
+    }
+
+    private Duration round(EventCarrier of) {
+        return of.carry(reader, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
+    }
+
+    private void setBookmark(Bookmark bookmark) {
+        CanonicalWriter id = new CanonicalWriter(128)
+                .hash(source.ledger.chainId())
+                .text("outbox")
+                .text("inbox")
+                .text("Receive");
+        writer.call(new BridgeContract.SetBookmark(Sha256.hash(id.toBytes()), bookmark));
+    }
+
+    @Test
+    void aRoundThatBreaksOffPassesNoEvent() {
+        source.send(target, 1);
+        assertThatThrownBy(() -> carrier.carry(reader, routes, route -> {
+                    throw new LedgerException("the target is away");
+                }))
+                .hasMessage("the target is away");
+        assertThat(writer.transactionsSent()).isZero();
+
+        round(carrier);
+
+        assertThat(target.countOf(1)).isOne();
+    }
+
+    @Test
+    void eventsForOthersCostTheRelayNothingAndNeitherDoesARestart() {
+        source.send(target, 1);
+        round(carrier);
+        long sent = writer.transactionsSent();
+        source.send(source, 2, 3);
+
+        assertThat(round(carrier)).isPositive();
+        round(new EventCarrier(writer, status));
+
+        assertThat(writer.transactionsSent()).isEqualTo(sent);
+    }
+
+    @Test
+    void aProblemOfAllEventsCostsOneCallARound() {
+        source.send(target, 0);
+        round(carrier);
+        AccessContract.Halt halt = new AccessContract.Halt(
+                "", "leak", target.ledger.head().timestamp().plus(Duration.ofDays(1)));
+        target.decide(new AccessContract.Stop(new AccessContract.Veto("inbox", ""), halt));
+        source.send(target, 1, 2, 3);
+        assertThatThrownBy(() -> round(carrier)).hasMessageContaining("stopped");
+        long sent = writer.transactionsSent();
+
+        assertThatThrownBy(() -> round(carrier)).hasMessageContaining("stopped");
+
+        assertThat(writer.transactionsSent()).isEqualTo(sent + 1);
+    }
+
+    @Test
+    void aBookmarkOfAnotherBranchMakesItBeginAgain() {
+        source.send(target, 1);
+        setBookmark(new Bookmark(source.ledger.head().height(), Hash.fromHex("11".repeat(32)), List.of()));
+
+        round(carrier);
+
+        assertThat(target.countOf(1)).isOne();
+    }
+
+    @Test
+    void aBookmarkBeyondTheSourcesLastBlockIsAWarningAndNoSilentWait() {
+        source.send(target, 1);
+        setBookmark(new Bookmark(source.ledger.head().height() + 1, Hash.fromHex("11".repeat(32)), List.of()));
+
+        round(carrier);
+        assertThat(status.warnings()).singleElement().asString().contains("has handled block");
+
+        source.send(target, 2);
+        round(carrier);
+        assertThat(status.warnings()).isEmpty();
+        assertThat(List.of(target.countOf(1), target.countOf(2))).containsOnly(1L);
+    }
+
+    @Test
+    void parkedEventsThatDoNotExistHoldUpNoOther() {
+        Hash real = source.ledger
+                .account(MockSigner.numbered(2))
+                .call(new Outbox.Send(target.ledger.chainId(), List.of(1L)))
+                .join()
+                .receiptOrThrow()
+                .transactionId();
+        List<Delivery> parked = List.of(
+                new Delivery(Hash.ZERO, 0, 0),
+                new Delivery(real, 7, 0),
+                new Delivery(real, -1, 0),
+                new Delivery(real, 0, 9));
+        setBookmark(new Bookmark(0, Hash.ZERO, parked));
+
+        round(carrier);
+
+        assertThat(target.countOf(1)).isOne();
+        assertThat(status.warnings()).singleElement().asString().contains("parked events, 1 in all");
+    }
+}
