@@ -131,10 +131,10 @@ class MempoolGateTest {
 
     @Test
     void aFullPoolLiftsNoSendersLimit() {
-        fill();
         for (int sequence = 0; sequence < OF_A_SENDER; sequence++) {
             assertThat(add(sponsored(sequence, 10 + sequence, 50))).isEmpty();
         }
+        fill();
         assertThat(add(sponsored(OF_A_SENDER, 19, 50))).isPresent();
         assertThat(add(sponsored(0, 19, 100)))
                 .as("a replacement takes no further place")
