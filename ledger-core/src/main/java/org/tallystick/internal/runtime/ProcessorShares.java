@@ -118,8 +118,10 @@ final class ProcessorShares {
 
         @Override
         public void close() {
-            shares.remove(this);
-            limited = false;
+            synchronized (ProcessorShares.this) { // or a settlement under way would limit it again, for good
+                shares.remove(this);
+                limited = false;
+            }
         }
     }
 

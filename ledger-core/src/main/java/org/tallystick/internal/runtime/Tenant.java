@@ -131,6 +131,11 @@ public final class Tenant implements AutoCloseable {
         return activity;
     }
 
+    /** Lifts the limit on its processor time. A ledger that closes waits for its tasks, and would take a slow one for stuck. */
+    public void stopResting() {
+        share.close();
+    }
+
     /** Closes the runtimes that are still open, and leaves the budget to the other tenants. Idempotent. */
     @Override
     public void close() {

@@ -196,6 +196,24 @@ class TenantTest {
     @Test
     void anOverdrawnTenantRestsUntilItsDebtIsPaid() {
         NodeRuntime flooding = node("flooding");
+        AtomicInteger done = taskThatRests(flooding);
+
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        await().atMost(PATIENCE).until(() -> done.get() == 1);
+        assertThat(flooding.overdraftNanos()).isZero();
+    }
+
+    @Test
+    void aTenantThatClosesRestsNoLonger() {
+        Tenant tenant = budget.newTenant();
+        AtomicInteger done = taskThatRests(node(tenant, "flooding"));
+
+        tenant.stopResting();
+        await().atMost(PATIENCE).until(() -> done.get() == 1);
+    }
+
+    /** Overdraws a tenant, and gives it a task that waits. The task adds one to the result when it runs. */
+    private AtomicInteger taskThatRests(NodeRuntime flooding) {
         NodeRuntime other = node("other");
         assertThat(flooding.overdraftNanos()).isZero();
         for (int period = 0; period < 20; period++) {
@@ -212,10 +230,7 @@ class TenantTest {
         queue.execute(done::incrementAndGet);
         assertWorks(other);
         await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> done.get() == 0);
-
-        now.addAndGet(Duration.ofMinutes(1).toNanos());
-        await().atMost(PATIENCE).until(() -> done.get() == 1);
-        assertThat(flooding.overdraftNanos()).isZero();
+        return done;
     }
 
     private static void compute(Duration time) {
