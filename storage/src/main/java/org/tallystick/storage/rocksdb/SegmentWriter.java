@@ -28,7 +28,7 @@ final class SegmentWriter implements AutoCloseable {
     /**
      * Makes no file and opens none.
      *
-     * @param chunk the file grows by multiples of this
+     * @param chunk the file doubles up to this size, and then grows by multiples of it
      * @param buffer what goes to the file goes through here; shared with earlier and later writers
      */
     SegmentWriter(Segment segment, int chunk, ByteBuffer buffer) {
@@ -112,7 +112,8 @@ final class SegmentWriter implements AutoCloseable {
     private void allocate(long upTo) throws IOException {
         FileChannel out = channel();
         if (upTo > allocated) {
-            long target = (upTo + chunk - 1) / chunk * chunk;
+            long step = Math.min(chunk, Long.highestOneBit(upTo));
+            long target = (upTo + step - 1) / step * step;
             zero(allocated, target);
             out.force(true);
             allocated = target;

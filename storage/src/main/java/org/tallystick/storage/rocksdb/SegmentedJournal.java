@@ -26,7 +26,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
      * The sizes of files.
      *
      * @param segment a new segment is begun when one would grow beyond this
-     * @param chunk a segment grows by this
+     * @param chunk a segment doubles until it has this size, and then grows by it
      */
     record Sizes(int segment, int chunk) {
         static final Sizes DEFAULT = new Sizes(16 << 20, 1 << 20);
@@ -34,6 +34,9 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedJournal.class);
     private static final int BUFFER = 64 << 10;
+
+    /** A ledger that is seldom used keeps a small journal, which is read at each start. */
+    private static final int FIRST_SIZE = 64 << 10;
 
     private final SegmentFiles files;
     private final Sizes sizes;
@@ -158,7 +161,8 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     private Segment beginSegment(Segment last) throws IOException {
         long sequence = last == null ? 0 : last.header().sequence() + 1;
         long framesBefore = last == null ? 0 : last.framesThrough();
-        Segment next = Interrupts.shield(() -> files.create(sequence, framesBefore, sizes.chunk()));
+        int size = last == null ? Math.min(FIRST_SIZE, sizes.chunk()) : sizes.chunk();
+        Segment next = Interrupts.shield(() -> files.create(sequence, framesBefore, size));
         closeWriter();
         segments.add(next);
         writer = new SegmentWriter(next, sizes.chunk(), buffer);

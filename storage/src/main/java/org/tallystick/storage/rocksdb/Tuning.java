@@ -30,12 +30,16 @@ final class Tuning {
     private final Natives natives;
     private final Cache cache;
     private final BloomFilter bloom;
+    private final ColumnFamilyOptions parsed; // the options that have no setter; parsing takes longer than copying
 
     Tuning(RocksDbOptions options, Cache cache, Natives natives) {
         this.options = options;
         this.natives = natives;
         this.cache = cache;
         this.bloom = natives.own(new BloomFilter(BLOOM_BITS_PER_KEY));
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty("bottommost_file_compaction_delay", Long.toString(NEVER_SECONDS));
+        this.parsed = natives.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter));
     }
 
     DBOptions database() {
@@ -95,9 +99,7 @@ final class Tuning {
 
     /** For column families that this module knows nothing about. */
     ColumnFamilyOptions plain() {
-        Properties withoutSetter = new Properties();
-        withoutSetter.setProperty("bottommost_file_compaction_delay", Long.toString(NEVER_SECONDS));
-        return natives.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter))
+        return natives.own(new ColumnFamilyOptions(parsed))
                 .setWriteBufferSize(options.writeBufferBytes() / 2)
                 .setMaxWriteBufferNumber(2)
                 .setArenaBlockSize(256 << 10)

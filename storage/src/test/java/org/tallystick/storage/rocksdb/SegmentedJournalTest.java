@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -62,6 +64,19 @@ class SegmentedJournalTest {
             }
             journal.close();
         }
+    }
+
+    @Test
+    void a_journal_begins_small_and_doubles_until_it_grows_by_whole_chunks() throws IOException {
+        journal.close();
+        journal = SegmentedJournal.open(directory, CHAIN, SegmentedJournal.Sizes.DEFAULT, () -> {});
+        Set<Long> kibibytes = new LinkedHashSet<>();
+        for (int position = 0; position < 50; position++) {
+            journal.append(List.of(entry(position, 50_000)));
+            kibibytes.add(Files.size(onlySegment()) >> 10);
+        }
+        assertThat(kibibytes).containsExactly(64L, 128L, 256L, 512L, 1024L, 2048L, 3072L);
+        assertThat(positions()).hasSize(50);
     }
 
     @Test
