@@ -13,7 +13,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * <ul>
  *   <li>A tenant borrows threads while it has work. One whose disk hangs or whose callbacks block gets a bounded part of them.
  *   <li>While tenants compete for processors, each gets an equal share of their time. What the others leave, one may use.
- *   <li>The memory is divided equally among the tenants that are not idle. A tenant is idle after five seconds without a
+ *   <li>The memory is divided equally among the tenants that are not idle. A tenant is idle after two seconds without a
  *       transaction, a block or news from a peer. It then empties its caches, and does periodic work only every 10 to 20 seconds.
  * </ul>
  *

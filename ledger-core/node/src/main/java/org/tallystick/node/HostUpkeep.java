@@ -18,12 +18,15 @@ import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.UpkeepThreads;
 
-/** Looks at all tenants every second: opens and reopens them, finishes what a kill broke off, and sends each to its pod. */
+/** Looks at the tenants every second: opens and reopens them, finishes what a kill broke off, and sends each to its pod. */
 final class HostUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(HostUpkeep.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration LONGEST_START = Duration.ofSeconds(60);
     private static final int PARALLEL_MOVES = 2;
+
+    /** A look at the health of hundreds of tenants each second would keep an idle host busy. So open ones take turns. */
+    private static final int OPEN_TENANTS_A_ROUND = 40;
 
     /** Opening waits for the disk much of the time. */
     static final int PARALLEL_OPENINGS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
@@ -37,6 +40,7 @@ final class HostUpkeep {
     private volatile Optional<PodSet> pods;
     private volatile List<String> warnings = List.of();
     private volatile boolean hasStarted;
+    private long rounds; // for the thread of the rounds
 
     HostUpkeep(Tenants tenants, TenantMoves moves, PodSettings podSettings, UpkeepThreads threads) {
         this.tenants = tenants;
@@ -89,8 +93,15 @@ final class HostUpkeep {
         warnings = look();
         openings.stretch(now);
         moves.link().closeOverdue(now);
-        for (TenantRecord tenant : tenants.register().tenants()) {
+        List<TenantRecord> all = List.copyOf(tenants.register().tenants());
+        int turns = 1 + all.size() / OPEN_TENANTS_A_ROUND;
+        rounds++;
+        for (TenantRecord tenant : all) {
             TenantSlot slot = tenants.slot(tenant.name());
+            boolean isItsTurn = Math.floorMod(tenant.name().hashCode() + rounds, turns) == 0;
+            if (slot.open().isPresent() && !isItsTurn && !isMisplaced(tenant)) {
+                continue;
+            }
             try {
                 lookAfter(tenant, slot, now);
             } catch (RuntimeException | LinkageError e) {

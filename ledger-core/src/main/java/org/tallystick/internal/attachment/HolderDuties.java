@@ -18,8 +18,8 @@ final class HolderDuties {
     /** On an idle ledger. Well below the term of the lease, which a transaction would have to renew. */
     private static final Duration IDLE_HEARTBEAT = Duration.ofSeconds(2);
 
-    /** Of the heartbeats on an idle ledger, one in this many wakes the duties. */
-    private static final int IDLE_BEATS_A_ROUND = 10;
+    /** On an idle ledger, and on a node that is no holder, one in this many heartbeats wakes the duties. */
+    private static final int QUIET_BEATS_A_ROUND = 10;
 
     /** Orders within this time share one replacement of the root key, and one confirmation. */
     private static final Duration ERASURE_PAUSE = Duration.ofMillis(200);
@@ -36,7 +36,7 @@ final class HolderDuties {
     private final RecurringTask confirming;
     private final RecurringTask fetching;
     private final List<RecurringTask> tasks;
-    private int idleBeats; // on the timer
+    private int quietBeats; // on the timer
 
     HolderDuties(HolderParts parts, HolderOptions options, AttachmentCopier copier, UnnamedDeposits unnamed) {
         this.parts = parts;
@@ -67,10 +67,16 @@ final class HolderDuties {
 
     private void heartbeat() {
         boolean isIdle = parts.runtime().isIdle();
-        parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
+        if (isIdle && isUninvited()) { // it has no lease to keep
+            parts.runtime().scheduleRoutine(HEARTBEAT, this::heartbeat);
+        } else {
+            parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
+        }
         boolean isCurrent = parts.lease().isCurrent(); // notices absences
-        boolean hasNothingToDo = isIdle && (isCurrent || isUninvited()) && missingHere() == 0 && openOrders() == 0;
-        if (hasNothingToDo && ++idleBeats % IDLE_BEATS_A_ROUND != 0) {
+        boolean mayRest = isUninvited() || (isIdle && isCurrent);
+        boolean hasNothingToDo =
+                mayRest && missingHere() == 0 && openOrders() == 0 && problems().isEmpty();
+        if (hasNothingToDo && quietBeats++ % QUIET_BEATS_A_ROUND != 0) {
             return;
         }
         long registrations = parts.register().lastDuties().totals().entries();

@@ -103,6 +103,11 @@ final class HolderRuntime {
         return runtime.schedule(delay, () -> runWhileOpen(task));
     }
 
+    /** The same for a task that can wait while the ledger is idle; see {@link NodeRuntime#scheduleRoutine}. */
+    NodeRuntime.Scheduled scheduleRoutine(Duration delay, Runnable task) {
+        return runtime.scheduleRoutine(delay, () -> runWhileOpen(task));
+    }
+
     /** Completes on a worker after a time, or at once if the time is not positive. */
     CompletableFuture<Void> delay(Duration time) {
         if (time.isNegative() || time.isZero()) {

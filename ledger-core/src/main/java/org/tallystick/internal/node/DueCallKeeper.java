@@ -59,7 +59,7 @@ public final class DueCallKeeper implements LedgerService {
     private final AtomicLong overtaken = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private volatile int due;
-    private volatile Ledger ledger;
+    private volatile LedgerNode ledger;
     private volatile Keeper polling;
     private AccountClient account; // guarded by this
 
@@ -76,9 +76,8 @@ public final class DueCallKeeper implements LedgerService {
 
     @Override
     public void start(Ledger node) {
-        ledger = node;
-        polling = new PollingKeeper(
-                        this::send, MAX_CALLS_A_ROUND, every, this::dueCalls, this::count, ((LedgerNode) node).pauses())
+        ledger = (LedgerNode) node;
+        polling = new PollingKeeper(this::send, MAX_CALLS_A_ROUND, every, this::dueCalls, this::count, ledger.pauses())
                 .start();
     }
 
@@ -94,7 +93,7 @@ public final class DueCallKeeper implements LedgerService {
     }
 
     private CompletableFuture<List<Call<?>>> dueCalls() {
-        if (!ledger.health().isRunning()) {
+        if (!ledger.isRunning()) {
             return CompletableFuture.completedFuture(List.of());
         }
         Instant now = ledger.now();

@@ -252,10 +252,13 @@ record HealthMonitor(
     }
 
     private static List<String> names(ValidatorSet validators, IntPredicate which) {
-        return IntStream.range(0, validators.size())
-                .filter(which)
-                .mapToObj(i -> validators.get(i).name())
-                .toList();
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < validators.size(); i++) {
+            if (which.test(i)) {
+                names.add(validators.get(i).name());
+            }
+        }
+        return List.copyOf(names);
     }
 
     private long patience(Parameters parameters) {

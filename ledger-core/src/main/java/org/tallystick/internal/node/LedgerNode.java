@@ -394,6 +394,11 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         return owner.health();
     }
 
+    /** Whether the {@link #health} is running, without the cost of its warnings. */
+    boolean isRunning() {
+        return owner.healthOfNode().isRunning();
+    }
+
     @Override
     public Collection<PeerInfo> peers() {
         return List.copyOf(node().peerNetwork().peers());

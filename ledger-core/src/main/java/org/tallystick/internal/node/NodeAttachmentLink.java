@@ -57,7 +57,7 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
 
     @Override
     public boolean isRunning() {
-        return ledger.health().isRunning();
+        return owner.healthOfNode().isRunning();
     }
 
     @Override

@@ -359,6 +359,11 @@ public final class NodeSupervisor {
     }
 
     Health health() {
+        return withServices(healthOfNode());
+    }
+
+    /** The health without the warnings of services, which cost more than all else. */
+    Health healthOfNode() {
         if (closed) {
             return new Health.Closed();
         }
@@ -375,7 +380,7 @@ public final class NodeSupervisor {
         Health now = node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed
                 && (isWaiting() || code.awaitedBy(node).isPresent());
-        return failedMeanwhile ? health() : withServices(now);
+        return failedMeanwhile ? healthOfNode() : now;
     }
 
     /** Adds the warnings of the parts that outlive a node. The notices, which have only a text, stay last. */
@@ -452,6 +457,7 @@ public final class NodeSupervisor {
     /** Releases ports and files, and completes open futures. Does not wait for callbacks that block. */
     void close() {
         try {
+            config.runtime().tenant().ifPresent(Tenant::stopResting);
             closeServices();
             closeNode();
         } finally {

@@ -9,8 +9,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Whether a tenant is idle, and the routine tasks that are put off meanwhile. Safe for use by several threads. */
 final class Activity {
-    /** A tenant is idle when nothing has happened for this long. */
-    static final Duration IDLE_AFTER = Duration.ofSeconds(5);
+    /** A tenant is idle when nothing has happened for this long. Not longer: a peer's restart wakes all tenants at once. */
+    static final Duration IDLE_AFTER = Duration.ofSeconds(2);
 
     /** A routine task is put off for between half of this and all of it, so that those of many tenants do not come at once. */
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);

@@ -2,6 +2,7 @@ package org.tallystick.internal.runtime;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -102,14 +103,24 @@ public final class HostBudget implements AutoCloseable {
      * theirs, from a time when fewer were active, is not handed out again; but each gets half of a part of all tenants.
      */
     long memoryOf(Tenant tenant) {
-        List<Tenant> others =
-                tenants.stream().filter(other -> !other.equals(tenant)).toList();
-        long active = 1 + others.stream().filter(other -> !other.isIdle()).count();
-        long part = memoryBytes / active;
-        long taken = others.stream()
-                .mapToLong(other -> Math.max(0, other.heldBytes() - (other.isIdle() ? 0 : part)))
-                .sum();
-        return Math.max((memoryBytes - taken) / active, memoryBytes / 2 / (1 + others.size()));
+        List<Tenant> active = new ArrayList<>();
+        long taken = 0;
+        int all = 1;
+        for (Tenant other : tenants) {
+            if (!other.equals(tenant)) {
+                all++;
+                if (other.isIdle()) {
+                    taken += other.heldBytes();
+                } else {
+                    active.add(other);
+                }
+            }
+        }
+        int parts = 1 + active.size();
+        for (Tenant other : active) {
+            taken += Math.max(0, other.heldBytes() - memoryBytes / parts);
+        }
+        return Math.max((memoryBytes - taken) / parts, memoryBytes / 2 / all);
     }
 
     /** Notes a queue of a closed runtime, so that {@link #close} does not wait for tasks that it still runs. */

@@ -118,6 +118,9 @@ public final class Presence {
      */
     public BitSet present(ValidatorSet validators, NodeId self, boolean votes) {
         BitSet heard = heard(validators, self, votes);
+        if (heard.cardinality() == validators.size()) {
+            return heard;
+        }
         BitSet present = (BitSet) heard.clone();
         Stream<NodeId> others = heard.isEmpty()
                 ? reports.keySet().stream()

@@ -65,7 +65,7 @@ public interface NodeRuntime extends AutoCloseable {
     /** Says that something has happened on the ledger, so that it is not idle. Cheap; for any thread; never blocks. */
     default void markActive() {}
 
-    /** Whether the ledger shares a host, and nothing has {@linkplain #markActive happened} on it for five seconds. */
+    /** Whether the ledger shares a host, and nothing has {@linkplain #markActive happened} on it for two seconds. */
     default boolean isIdle() {
         return false;
     }

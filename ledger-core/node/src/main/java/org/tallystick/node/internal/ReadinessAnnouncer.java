@@ -35,9 +35,11 @@ public final class ReadinessAnnouncer {
         try {
             if (underWay.isDone()
                     && ledger.genesis().governance().isPresent()
-                    && ledger.health().isRunning()
                     && !ledger.now().isBefore(next)) {
-                ledger.governance().readiness(VALIDITY).ifPresent(this::announceIfAwaited);
+                ledger.governance()
+                        .readiness(VALIDITY)
+                        .filter(ready -> ledger.health().isRunning())
+                        .ifPresent(this::announceIfAwaited);
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             warn(e);
