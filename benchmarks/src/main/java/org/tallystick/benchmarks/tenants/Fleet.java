@@ -67,6 +67,7 @@ final class Fleet implements AutoCloseable {
         processes[host] = ChildJvm.command(HostProgram.class)
                 .jvmOptions(jvmFlags)
                 .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                .jvmOptions("-XX:+DisplayVMOutputToStderr") // or a warning would be taken for an answer
                 .arguments(host, directory(host), peerAddresses[host], httpAddresses[host])
                 .errorsTo(root.resolve("host-" + host + ".log"))
                 .start();

@@ -89,12 +89,18 @@ final class HostProgram {
                 yield clientsRunning.get();
             }
             case "flood" -> {
+                host.resume(Books.ledgerName(at.apply(1)));
                 flood = new TenantFlood(ledger(at.apply(1)), number, floodAttempts);
                 yield "started";
             }
             case "calm" -> {
                 flood.close();
+                host.suspend(Books.ledgerName(at.apply(1)));
                 yield floodAttempts.getAndSet(0);
+            }
+            case "resume" -> {
+                host.resume(Books.ledgerName(at.apply(1)));
+                yield "open";
             }
             case "quota" -> setQuota(Books.ledgerName(at.apply(1)), words[2]);
             case "health" -> ledger(at.apply(1)).health().describe().replace('\n', ' ');
@@ -122,9 +128,10 @@ final class HostProgram {
                 .orElseThrow(() -> new IllegalStateException(name + " is not open: " + host.tenant(name)));
     }
 
-    /** A tenant's counter of seconds. */
+    /** A tenant's counter of seconds; 0 while it is suspended. */
     private long millis(int ledger, String family) {
-        return ledger(ledger).operations().metrics().series().stream()
+        return host.ledger(Books.ledgerName(ledger)).stream()
+                .flatMap(open -> open.operations().metrics().series().stream())
                 .filter(series -> series.family().equals(family))
                 .mapToLong(series -> Math.round(series.value() * 1000))
                 .sum();

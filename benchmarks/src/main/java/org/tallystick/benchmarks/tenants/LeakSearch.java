@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -77,15 +78,26 @@ final class LeakSearch {
         for (int ledger = 1; ledger <= lastTried(); ledger++) {
             for (Optional<String> token :
                     List.of(Optional.<String>empty(), own, reader.token(chains.get(ledger), OUTSIDER))) {
-                for (String path : PATHS) {
-                    TenantReader.Seen existing = reader.get(ledger, path, token);
-                    TenantReader.Seen absent = reader.get(NO_LEDGER, path, token);
-                    if (!existing.equals(absent)) {
-                        leaks.add(path + " answers " + existing + " for a ledger, and " + absent + " for none");
-                    }
-                }
+                leaks.addAll(differences(reader, ledger, token));
             }
         }
+    }
+
+    /** Tries all paths at once, since a refusal is delayed on purpose. */
+    private static List<String> differences(TenantReader reader, int ledger, Optional<String> token) {
+        List<CompletableFuture<Optional<String>>> trials = PATHS.stream()
+                .map(path -> reader.request(ledger, path, token)
+                        .thenCombine(
+                                reader.request(NO_LEDGER, path, token),
+                                (existing, absent) -> difference(path, existing, absent)))
+                .toList();
+        return trials.stream().flatMap(trial -> trial.join().stream()).toList();
+    }
+
+    private static Optional<String> difference(String path, TenantReader.Seen existing, TenantReader.Seen absent) {
+        return existing.equals(absent)
+                ? Optional.empty()
+                : Optional.of(path + " answers " + existing + " for a ledger, and " + absent + " for none");
     }
 
     private void asPeer() throws InterruptedException {

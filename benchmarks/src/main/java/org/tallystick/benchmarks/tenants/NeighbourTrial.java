@@ -3,44 +3,30 @@ package org.tallystick.benchmarks.tenants;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.Output;
-import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.model.Hash;
 
 /**
  * Compares the rate of the busy ledgers with and without a hostile tenant, in turns, so that a machine's drift cancels out.
  *
- * <p>After a flood the hostile tenant still works off its queues, at its share. That can lower the rate of a calm phase by about a
- * twentieth, and raise the ratio as much. So each phase also prints the processor time that the hostile tenant has had.
+ * <p>In a calm phase the hostile tenant is suspended. Else it would work off its queues then, and cost as much as during a flood.
  */
 final class NeighbourTrial {
-    /** A round. Each kind of phase comes once early and once late. */
-    private static final List<Boolean> ATTACKED = List.of(false, true, true, false);
+    /** The hostile tenant's disk quota while it has one. */
+    static final int QUOTA_MB = 4;
 
+    private static final int NO_QUOTA = 0;
     private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(10);
-
     private static final String PROCESSOR_TIME = "tallystick_tenant_processor_seconds_total";
-    private static final String THROTTLED_TIME = "tallystick_tenant_throttled_seconds_total";
 
     private final Fleet fleet;
     private final int busy;
     private final int hostile;
     private final Hash hostileChain;
     private final Duration phase;
-
-    /**
-     * Final transfers a second of all busy ledgers, and the requests a second that the hostile tenant made.
-     */
-    record Rates(double calm, double attacked, double hostileRequests) {
-        double ratio() {
-            return attacked / calm;
-        }
-    }
 
     /** The busy ledgers are the first ones, and the hostile one follows them. */
     NeighbourTrial(Fleet fleet, int busy, Hash hostileChain, Duration phase) {
@@ -51,63 +37,49 @@ final class NeighbourTrial {
         this.phase = phase;
     }
 
-    Rates run(int rounds) throws InterruptedException {
-        double calm = 0;
-        double attacked = 0;
-        double requests = 0;
-        for (int round = 0; round < rounds; round++) {
-            for (boolean isAttacked : ATTACKED) {
-                if (isAttacked) {
-                    long began = System.nanoTime();
-                    fleet.askAll("flood", hostile);
-                    Thread readers = new Thread(this::floodOverHttp);
-                    readers.start();
-                    attacked += rate("beside the hostile tenant");
-                    readers.interrupt();
-                    readers.join();
-                    requests += sum(fleet.askAll("calm")) / secondsSince(began);
-                } else {
-                    calm += rate("alone");
-                }
-            }
-        }
-        int phasesOfEach = rounds * ATTACKED.size() / 2;
-        return new Rates(calm / phasesOfEach, attacked / phasesOfEach, requests / phasesOfEach);
+    /** Measures each kind of phase once early and once late. The hostile tenant is suspended before and after. */
+    List<NeighbourRates> round() throws InterruptedException {
+        NeighbourRates early = new NeighbourRates(calm(), attacked(NO_QUOTA), attacked(QUOTA_MB));
+        double full = attacked(QUOTA_MB);
+        double flooded = attacked(NO_QUOTA);
+        return List.of(early, new NeighbourRates(calm(), flooded, full));
     }
 
-    /** Measures one phase, after a fifth of its time for the queues to fill or drain. */
-    private double rate(String label) throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 5);
-        Usage usedBefore = usage();
-        long before = sum(fleet.askAll("confirmed", 0, busy));
-        long began = System.nanoTime();
-        TimeUnit.NANOSECONDS.sleep(phase.toNanos());
-        double rate = (sum(fleet.askAll("confirmed", 0, busy)) - before) / secondsSince(began);
-        Output.say("  %,6.0f transfers/s %-25s  %s", rate, label, usage().since(usedBefore));
+    /** Lets the hosts compile the code of all phases. */
+    void warmUp() throws InterruptedException {
+        attacked(NO_QUOTA);
+        attacked(QUOTA_MB);
+    }
+
+    private double calm() throws InterruptedException {
+        double rate = rate();
+        Output.say("  %,6.0f transfers/s alone", rate);
         return rate;
     }
 
-    /** Milliseconds of all hosts: of their processes, of the hostile tenant and the busy ones, and for which those were slowed. */
-    private record Usage(long hosts, long hostile, long busy, long busyThrottled) {
-        String since(Usage before) {
-            return String.format(
-                    Locale.ROOT,
-                    "ms: hosts %,d, busy %,d, hostile %,d; busy throttled %,d",
-                    hosts - before.hosts,
-                    busy - before.busy,
-                    hostile - before.hostile,
-                    busyThrottled - before.busyThrottled);
-        }
+    private double attacked(int quota) throws InterruptedException {
+        fleet.askAll("quota", hostile, quota);
+        fleet.askAll("flood", hostile);
+        Thread readers = new Thread(this::floodOverHttp);
+        readers.start();
+        double rate = rate();
+        readers.interrupt();
+        readers.join();
+        long millis = sum(fleet.askAll("millis", hostile, hostile + 1, PROCESSOR_TIME));
+        long answered = sum(fleet.askAll("calm", hostile));
+        Output.say(
+                "  %,6.0f transfers/s beside a flood %s (it got %,d answers and %,d ms)",
+                rate, quota == NO_QUOTA ? "without a quota" : "at a full quota", answered, millis);
+        return rate;
     }
 
-    private Usage usage() {
-        return new Usage(
-                IntStream.range(0, Books.HOSTS)
-                        .mapToLong(host -> ProcessUsage.cpu(fleet.process(host)).toMillis())
-                        .sum(),
-                sum(fleet.askAll("millis", hostile, hostile + 1, PROCESSOR_TIME)),
-                sum(fleet.askAll("millis", 0, busy, PROCESSOR_TIME)),
-                sum(fleet.askAll("millis", 0, busy, THROTTLED_TIME)));
+    /** Measures one phase, after a quarter of its time for the queues to fill or drain. */
+    private double rate() throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 4);
+        long before = sum(fleet.askAll("confirmed", 0, busy));
+        long began = System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(phase.toNanos());
+        return (sum(fleet.askAll("confirmed", 0, busy)) - before) / secondsSince(began);
     }
 
     /** Asks for the hostile tenant's blocks. It is paced, since its own processor time is taken from the hosts. */

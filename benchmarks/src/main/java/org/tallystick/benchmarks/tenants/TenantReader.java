@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.model.Hash;
@@ -34,12 +36,25 @@ final class TenantReader {
                 ReaderStatement.sign(chain, port, Books.idOf(key), until, key).token());
     }
 
+    /** Waits for the answer to a {@link #request}. */
     Seen get(int ledger, String path, Optional<String> token) throws IOException, InterruptedException {
+        try {
+            return request(ledger, path, token).get();
+        } catch (ExecutionException e) {
+            throw new IOException("there is no answer for " + path, e.getCause());
+        }
+    }
+
+    CompletableFuture<Seen> request(int ledger, String path, Optional<String> token) {
         String name = Books.ledgerName(ledger);
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(port.resolve("/ledgers/" + name + path)).timeout(Duration.ofSeconds(30));
         token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
-        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> seen(response, name));
+    }
+
+    private static Seen seen(HttpResponse<String> response, String name) {
         Map<String, String> headers = new TreeMap<>();
         response.headers()
                 .map()

@@ -54,15 +54,15 @@ public final class TenantsCommand implements Callable<Integer> {
     @Option(names = "--busy", paramLabel = "N", defaultValue = "20", description = "Those with eight clients each.")
     private int busy;
 
-    @Option(names = "--phase", paramLabel = "TIME", defaultValue = "6s", description = "Time for each measured rate.")
+    @Option(names = "--phase", paramLabel = "TIME", defaultValue = "5s", description = "Time for each measured rate.")
     private Duration phase;
 
     @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            defaultValue = "4",
-            description = "Rounds of four phases with a flood and without.")
-    private int rounds;
+            names = "--floods-until",
+            paramLabel = "TIME",
+            defaultValue = "440s",
+            description = "Repeat the phases with a flood and without until the run is this old.")
+    private Duration floodsUntil;
 
     @Option(
             names = "--idle",
@@ -74,7 +74,7 @@ public final class TenantsCommand implements Callable<Integer> {
     @Option(
             names = "--flags",
             paramLabel = "FLAGS",
-            defaultValue = "-Xms64m -Xmx1g -Xmn32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+            defaultValue = "-Xms400m -Xmx1g -Xmn32m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
             description = "Flags of the hosts' JVMs.")
     private String flags;
 
@@ -88,18 +88,18 @@ public final class TenantsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (busy < 2 || ledgers <= busy || ledgers > MAX_LEDGERS || rounds < 1 || phase.isZero()) {
+        if (busy < 2 || ledgers <= busy || ledgers > MAX_LEDGERS || phase.isZero()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--busy must be at least 2, --ledgers above that and at most " + MAX_LEDGERS
-                            + ", and --rounds and --phase above 0");
+                            + ", and --phase above 0");
         }
         Path root = Files.createTempDirectory("tallystick-tenants-");
         Output.say("The hosts' files and logs are in %s", root);
         Map<String, Object> figures;
         try (Fleet fleet = new Fleet(root, List.of(flags.strip().split("\\s+")))) {
             TenantsScenario scenario =
-                    new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, rounds, idle), root);
+                    new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, floodsUntil, idle), root);
             figures = onlyNeighbours ? scenario.runNeighbours() : scenario.run();
         }
         TemporaryDirectory.delete(root);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
@@ -37,10 +38,10 @@ final class TenantsScenario {
      * The size of a run.
      *
      * @param phase the time for which one rate is measured
-     * @param rounds of four phases with and without the flood
+     * @param floodsUntil the time since the start of the run by which the phases end, but for the first six
      * @param idle the time without calls before memory and threads are read
      */
-    record Plan(int ledgers, int busy, Duration phase, int rounds, Duration idle) {}
+    record Plan(int ledgers, int busy, Duration phase, Duration floodsUntil, Duration idle) {}
 
     private final Fleet fleet;
     private final Plan plan;
@@ -144,32 +145,47 @@ final class TenantsScenario {
     private void measureNeighbours() throws InterruptedException {
         int hostile = plan.busy();
         NeighbourTrial trial = new NeighbourTrial(fleet, plan.busy(), chains.get(hostile), plan.phase());
-        step("warming up");
         fleet.askAll("issue", 0, hostile + 1);
-        fleet.askAll("load", 0, plan.busy(), CLIENTS_OF_EACH_HOST);
-        trial.run(1);
 
-        step("one tenant floods");
-        NeighbourTrial.Rates flooding = trial.run(plan.rounds());
-
-        step("it has filled its quota, and floods on");
-        fleet.askAll("quota", hostile, 4);
+        step("one tenant fills its quota"); // before the load, beside which it gets too small a share for that
+        fleet.askAll("quota", hostile, NeighbourTrial.QUOTA_MB);
         fleet.askAll("flood", hostile);
-        await(
-                "the quota is reached",
-                () -> fleet.askAll("health", hostile).stream()
-                                .filter(health -> health.contains("disk quota"))
-                                .count()
-                        > 1); // with two of four validators suspended the ledger stands still
-        fleet.askAll("calm");
-        NeighbourTrial.Rates full = trial.run(Math.max(1, plan.rounds() / 2));
-        fleet.askAll("quota", hostile, 0);
+        await("the quota is reached", () -> isStoppedByQuota(hostile));
+        fleet.askAll("calm", hostile);
 
-        figures.put("transfers_per_s", Math.round(flooding.calm()));
-        figures.put("hostile_requests_per_s", Math.round(flooding.hostileRequests()));
-        figures.put("flood_ratio", round(flooding.ratio()));
-        figures.put("full_quota_ratio", round(full.ratio()));
-        figures.put("neighbour_ratio", round(Math.min(flooding.ratio(), full.ratio())));
+        step("warming up");
+        fleet.askAll("load", 0, plan.busy(), CLIENTS_OF_EACH_HOST);
+        trial.warmUp();
+
+        step("it floods in turns");
+        List<NeighbourRates> samples = new ArrayList<>();
+        double roundSeconds;
+        do {
+            long roundBegan = System.nanoTime();
+            samples.addAll(trial.round());
+            roundSeconds = NeighbourTrial.secondsSince(roundBegan);
+        } while (NeighbourTrial.secondsSince(began) + roundSeconds
+                < plan.floodsUntil().toSeconds());
+        fleet.askAll("quota", hostile, 0);
+        fleet.askAll("resume", hostile);
+
+        double flooded = NeighbourRates.ratio(samples, NeighbourRates::flooded);
+        double full = NeighbourRates.ratio(samples, NeighbourRates::full);
+        ToDoubleFunction<NeighbourRates> worse = flooded < full ? NeighbourRates::flooded : NeighbourRates::full;
+        figures.put("transfers_per_s", Math.round(NeighbourRates.mean(samples, NeighbourRates::calm)));
+        figures.put("phases_of_each_kind", samples.size());
+        figures.put("flood_ratio", round(flooded));
+        figures.put("full_quota_ratio", round(full));
+        figures.put("neighbour_ratio", round(NeighbourRates.ratio(samples, worse)));
+        figures.put("neighbour_ratio_error", round(NeighbourRates.standardError(samples, worse)));
+    }
+
+    /** With two of four validators suspended a ledger stands still. */
+    private boolean isStoppedByQuota(int ledger) {
+        return fleet.askAll("health", ledger).stream()
+                        .filter(health -> health.contains("disk quota"))
+                        .count()
+                > 1;
     }
 
     /** The host is killed under load, and misses a phase of it. The load pauses while it starts, as they share processors. */
