@@ -72,6 +72,8 @@ final class HolderDuties {
         } else {
             parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
         }
+        long registrations = parts.register().lastDuties().totals().entries();
+        parts.limiter().observe(parts.link().finalTransactions() - registrations); // a node that rests still deposits
         boolean isCurrent = parts.lease().isCurrent(); // notices absences
         boolean mayRest = isUninvited() || (isIdle && isCurrent);
         boolean hasNothingToDo =
@@ -79,8 +81,6 @@ final class HolderDuties {
         if (hasNothingToDo && quietBeats++ % QUIET_BEATS_A_ROUND != 0) {
             return;
         }
-        long registrations = parts.register().lastDuties().totals().entries();
-        parts.limiter().observe(parts.link().finalTransactions() - registrations);
         tasks.forEach(RecurringTask::wake);
     }
 

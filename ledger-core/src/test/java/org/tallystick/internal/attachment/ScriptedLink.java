@@ -62,6 +62,8 @@ final class ScriptedLink implements AttachmentLink {
     final Map<Hash, Registration> entries = new HashMap<>();
     Instant clock = NOW;
     Instant blockTime = NOW;
+    boolean isInvited = true;
+    long transactionsOfOthers;
 
     private final List<Hash> blocks = new ArrayList<>(List.of(Sha256.hash(Bytes.utf8("genesis"))));
     private final List<ErasureOrder> orders = new ArrayList<>();
@@ -71,6 +73,12 @@ final class ScriptedLink implements AttachmentLink {
 
     private void addBlock() {
         blocks.add(Sha256.hash(Bytes.utf8("block " + ++blocksEver)));
+    }
+
+    /** Makes the node a holder in a new block. */
+    void invite() {
+        isInvited = true;
+        addBlock();
     }
 
     /** Puts an order into force in a new block. */
@@ -109,7 +117,8 @@ final class ScriptedLink implements AttachmentLink {
     public <R> R query(Query<R> query) {
         if (query instanceof DutiesOf) {
             Totals totals = new Totals(0, orders.size(), orders.size());
-            return (R) new Duties(totals, Optional.of(confirmed), lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
+            Optional<Long> turn = isInvited ? Optional.of(confirmed) : Optional.empty();
+            return (R) new Duties(totals, turn, lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
         } else if (query instanceof OrderInTurn order) {
             return (R) Optional.of(orders.get((int) order.turn() - 1));
         } else if (query instanceof RulesOf) {
@@ -181,7 +190,7 @@ final class ScriptedLink implements AttachmentLink {
 
     @Override
     public long finalTransactions() {
-        return calls.size();
+        return calls.size() + transactionsOfOthers;
     }
 
     @Override
