@@ -299,7 +299,7 @@ public sealed interface Health {
             @Override
             public String suggestion() {
                 return "The disk cannot be written: " + reason + ". Free disk space or restore write access. The node"
-                        + " resumes within about 10 seconds.";
+                        + " resumes within about 10 seconds. Until then it gets no blocks, and so no erasure orders.";
             }
         }
 

@@ -116,7 +116,7 @@ class TenantQuotaIT {
 
         patiently().until(() -> {
             var unused = us.settings.client(large).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
-            return large.health().describe().contains("disk quota");
+            return large.health().describe().matches("(?s).*disk quota.*no erasure orders.*");
         });
         us.write("small");
 
