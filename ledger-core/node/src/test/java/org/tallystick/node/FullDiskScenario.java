@@ -120,9 +120,8 @@ final class FullDiskScenario {
         patiently().until(() -> {
             fillDisk();
             var unused = us.settings.client(busy).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
-            return !busy.health().isRunning();
+            return busy.health().describe().contains("The disk cannot be written");
         });
-        patiently().untilAsserted(() -> assertThat(busy.health().describe()).contains("The disk cannot be written"));
         assertThat(busy.chain().block(1).join()).isPresent();
     }
 

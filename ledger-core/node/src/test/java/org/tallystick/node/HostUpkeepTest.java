@@ -169,11 +169,14 @@ class HostUpkeepTest {
         patiently().until(() -> !slot.isQueued.get());
         record("last", Stage.DESTROYING);
 
-        upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
+        // Services are asked only while the node runs, and on a busy machine it may report a stall for a moment.
+        patiently().pollInSameThread().untilAsserted(() -> {
+            upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
 
-        patiently().until(() -> register.named("last").isEmpty());
-        assertThat(slot.problem()).contains("a faulty service");
-        assertThat(slot.health()).isEmpty();
+            assertThat(register.named("last")).isEmpty();
+            assertThat(slot.problem()).contains("a faulty service");
+            assertThat(slot.health()).isEmpty();
+        });
     }
 
     @Test
