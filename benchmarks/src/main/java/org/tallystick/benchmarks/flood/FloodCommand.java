@@ -155,7 +155,11 @@ public final class FloodCommand implements Callable<Integer> {
         if (json != null) {
             Json.write(json, result);
         }
-        return ExitStatus.of(Median.of(ratios) >= MIN_RATIO && load.failures() == 0);
+        boolean wasFlooded = attack.isFloodOf(peerRate * seconds, httpRate * seconds);
+        if (!wasFlooded) {
+            Output.say("FAILED: the attackers have sent too little, so the ratio proves nothing");
+        }
+        return ExitStatus.of(wasFlooded && Median.of(ratios) >= MIN_RATIO && load.failures() == 0);
     }
 
     /** What the flood costs all four nodes when nothing else happens. A busy machine disturbs this less than the rates. */

@@ -25,6 +25,14 @@ final class FloodProcess implements AutoCloseable {
                     bannedKeys + to.bannedKeys - from.bannedKeys,
                     cpu.plus(to.cpu).minus(from.cpu));
         }
+
+        /**
+         * Whether there was a flood, given how many transactions were asked for. Peers must have sent half of theirs. An HTTP client
+         * waits for each answer, so the gateway sets its pace.
+         */
+        boolean isFloodOf(double askedOfPeers, double askedOfClients) {
+            return ofPeers >= askedOfPeers / 2 && (ofClients > 0 || askedOfClients == 0);
+        }
     }
 
     private final Process process;

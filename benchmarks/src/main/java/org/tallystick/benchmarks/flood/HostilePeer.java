@@ -9,6 +9,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.p2p.NettyTransport;
+import org.tallystick.p2p.TransportLimits;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -34,12 +35,16 @@ final class HostilePeer implements NetworkListener, AutoCloseable {
         this.network = connect();
     }
 
+    /** It admits all nodes, as those of an open ledger must. With its one place it connects to no other than the victim. */
     private Network connect() {
         byte[] seed = new byte[PrivateKey.SEED_SIZE];
         random.nextBytes(seed);
         NetworkContext context = new NetworkContext(
-                chainId, NodeFactory.PROTOCOL_VERSION, PrivateKey.fromSeed(seed), victim::equals, runtime);
-        return NettyTransport.listen("127.0.0.1", 0).bootstrap(List.of(address)).open(context, this);
+                chainId, NodeFactory.PROTOCOL_VERSION, PrivateKey.fromSeed(seed), node -> true, runtime);
+        return NettyTransport.listen("127.0.0.1", 0)
+                .limits(TransportLimits.DEFAULT.withMaxPeers(1))
+                .bootstrap(List.of(address))
+                .open(context, this);
     }
 
     /** Takes a new key if the node has cut this peer off; answers whether it has. */
@@ -63,7 +68,7 @@ final class HostilePeer implements NetworkListener, AutoCloseable {
 
     @Override
     public void onConnected(NodeId peer) {
-        isConnected = true;
+        isConnected = peer.equals(victim);
     }
 
     @Override
