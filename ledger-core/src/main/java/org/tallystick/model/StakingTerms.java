@@ -14,7 +14,7 @@ import java.util.Objects;
  * @param electionInterval the least time between two epochs that an election begins; at least {@code round}
  * @param round for how long a round stays open after a quorum has signed it; at least a second
  * @param maxMissedRounds after how many missed rounds in a row a validator is suspended; at least 2
- * @param slashPercent the part of its stake that an offence burns, 1 to 100
+ * @param slashPercent the part of its stake that a validator loses, once, for any number of offences; 1 to 100
  */
 public record StakingTerms(
         int maxValidators,

@@ -25,7 +25,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.ValidatorSet;
 
-/** Burns stake for equivocation. All that a validator does wrong in one epoch is one offence. */
+/** Burns stake for equivocation. All that a validator does wrong in one epoch is one offence, and no stake is fined twice. */
 record OffenceRules(StakingTables tables, CandidateRoll roll, EraBook eras, StakingContract.Judge judge) {
 
     /** An offence that has not been punished, with the era and the validators of its epoch. */

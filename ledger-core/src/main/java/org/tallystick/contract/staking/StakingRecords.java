@@ -318,9 +318,13 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
             return new Pool(shares.minus(other.shares), tokens.minus(other.tokens));
         }
 
-        /** The tokens that an offence takes, rounded up. */
+        /**
+         * The tokens that an offence takes, rounded up; none if the pool has paid a fine, as the worth of its shares shows. A stolen
+         * key can sign for every epoch that still counts, and would otherwise burn all stake.
+         */
         Pool fine(int percent) {
-            return new Pool(Amount.ZERO, tokens.times(percent, 100, RoundingMode.UP));
+            boolean hasPaid = tokens.compareTo(shares) < 0;
+            return hasPaid ? EMPTY : new Pool(Amount.ZERO, tokens.times(percent, 100, RoundingMode.UP));
         }
     }
 

@@ -55,7 +55,29 @@ class OffenceRulesTest {
         assertThat(chain.report(chain.evidence(0, 1))).as("other messages").isEqualTo("AlreadySlashed");
         assertThat(chain.report(chain.evidence(0, 0))).isEqualTo("done");
 
-        assertThat(chain.profile(0).stake()).isEqualTo(Amount.of(810_000));
+        assertThat(chain.profile(0).stake()).isEqualTo(Amount.of(900_000));
+    }
+
+    @Test
+    void aStolenKeyBurnsEachStakeOnceWhateverItSigns() {
+        chain.bond(7, 0, STAKE);
+        chain.bond(8, 0, STAKE);
+        chain.bond(9, 0, STAKE);
+        chain.unbond(7, 0, STAKE);
+        chain.settle();
+        chain.unbond(8, 0, STAKE);
+        chain.settle();
+        long latest = chain.config().epoch();
+        assertThat(chain.report(chain.evidence(0, latest))).isEqualTo("done");
+        chain.unbond(9, 0, STAKE);
+        assertThat(List.of(unbonding(7), unbonding(8), unbonding(9))).containsExactly(STAKE, STAKE, 900_000L);
+
+        for (long epoch = latest - 1; epoch >= 0; epoch--) {
+            assertThat(chain.report(chain.evidence(0, epoch))).isEqualTo("done");
+        }
+
+        assertThat(List.of(unbonding(7), unbonding(8), unbonding(9))).containsOnly(900_000L);
+        assertThat(chain.profile(0).stake()).isEqualTo(Amount.of(900_000));
     }
 
     @Test
