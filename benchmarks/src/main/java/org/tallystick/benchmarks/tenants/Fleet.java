@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,9 +33,10 @@ final class Fleet implements AutoCloseable {
     private final Path root;
     private final List<String> jvmFlags;
     private final ChildJvm[] processes = new ChildJvm[Books.HOSTS];
+    private final boolean[] isKilled = new boolean[Books.HOSTS];
     private final String[] peerAddresses = new String[Books.HOSTS];
     private final String[] httpAddresses = new String[Books.HOSTS];
-    private final List<LedgerTemplate.Member> members = new ArrayList<>();
+    private final List<LedgerTemplate.Member> members = new CopyOnWriteArrayList<>(); // a transport reads it
 
     Fleet(Path root, List<String> jvmFlags) {
         this.root = root;
@@ -71,12 +72,14 @@ final class Fleet implements AutoCloseable {
                 .arguments(host, directory(host), peerAddresses[host], httpAddresses[host])
                 .errorsTo(root.resolve("host-" + host + ".log"))
                 .start();
+        isKilled[host] = false;
         String[] addresses = ask(host, "addresses").split(" ");
         peerAddresses[host] = addresses[0];
         httpAddresses[host] = addresses[1];
     }
 
     void kill(int host) {
+        isKilled[host] = true;
         processes[host].kill();
     }
 
@@ -93,6 +96,11 @@ final class Fleet implements AutoCloseable {
         Path file = root.resolve(name + ".json");
         new LedgerTemplate(model.build(), members, List.of()).save(file);
         return file;
+    }
+
+    /** Whether a node is that of one of the hosts. */
+    boolean has(NodeId node) {
+        return members.stream().anyMatch(member -> member.validator().node().equals(node));
     }
 
     Path directory(int host) {
@@ -125,10 +133,10 @@ final class Fleet implements AutoCloseable {
         return Stream.of(ask(host, words).split(" ")).mapToLong(Long::parseLong).toArray();
     }
 
-    /** Sends all hosts that run a request at the same time, and returns their answers. */
+    /** Sends all hosts but the killed ones a request at once, and returns their answers. Fails if one has crashed. */
     List<String> askAll(Object... words) {
         List<CompletableFuture<String>> answers = IntStream.range(0, Books.HOSTS)
-                .filter(host -> processes[host].isAlive())
+                .filter(host -> !isKilled[host])
                 .mapToObj(
                         host -> CompletableFuture.supplyAsync(() -> ask(host, words), task -> new Thread(task).start()))
                 .toList();

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.api.LedgerHost;
 import org.tallystick.crypto.PrivateKey;
@@ -45,6 +46,7 @@ final class LeakSearch {
     private static final int OWN_LEDGER = 0;
     private static final int NO_LEDGER = 9_999;
     private static final int LEDGERS_TRIED = 5;
+    private static final int LEDGERS_DIALLED = 2;
     private static final Hash NO_CHAIN = Sha256.hash(Bytes.utf8("no such chain"));
     private static final List<String> PATHS =
             List.of("/", "/health", "/metrics", "/v1/status", "/v1/genesis", "/v1/blocks/1", "/v1/openapi.json");
@@ -62,7 +64,8 @@ final class LeakSearch {
     static List<String> run(Fleet fleet, List<Hash> chains) throws IOException, InterruptedException {
         LeakSearch search = new LeakSearch(fleet, chains);
         search.asReader();
-        search.asPeer();
+        search.asPeer(node -> true); // which offers each ledger
+        search.asPeer(fleet::has); // which introduces its key, and waits for offers
         search.inFiles();
         return search.leaks;
     }
@@ -100,11 +103,13 @@ final class LeakSearch {
                 : Optional.of(path + " answers " + existing + " for a ledger, and " + absent + " for none");
     }
 
-    private void asPeer() throws InterruptedException {
-        require(dial(chains.get(OWN_LEDGER)).startsWith(Listener.HEARD), "the outsider cannot join its own ledger");
-        String absent = dial(NO_CHAIN);
-        for (int ledger = 1; ledger <= lastTried(); ledger++) {
-            String existing = dial(chains.get(ledger));
+    private void asPeer(Predicate<NodeId> admission) throws InterruptedException {
+        require(
+                dial(chains.get(OWN_LEDGER), admission).startsWith(Listener.HEARD),
+                "the outsider cannot join its own ledger");
+        String absent = dial(NO_CHAIN, admission);
+        for (int ledger = 1; ledger <= LEDGERS_DIALLED; ledger++) {
+            String existing = dial(chains.get(ledger), admission);
             if (!existing.equals(absent)) {
                 leaks.add("a peer sees " + existing + " of a ledger, and " + absent + " of none");
             }
@@ -112,7 +117,7 @@ final class LeakSearch {
     }
 
     /** What a node learns in some seconds when it asks the first host for a chain. */
-    private String dial(Hash chain) throws InterruptedException {
+    private String dial(Hash chain, Predicate<NodeId> admission) throws InterruptedException {
         URI address = URI.create("tcp://" + fleet.peerAddress(0));
         NettyTransport transport = NettyTransport.listen("127.0.0.1", 0)
                 .bootstrap(List.of(new InetSocketAddress(address.getHost(), address.getPort())));
@@ -120,7 +125,7 @@ final class LeakSearch {
         try (LedgerHost threads = LedgerHost.create();
                 NodeRuntime runtime = threads.newRuntime("outsider");
                 Network network = transport.open(
-                        new NetworkContext(chain, NodeFactory.PROTOCOL_VERSION, OUTSIDER, node -> true, runtime),
+                        new NetworkContext(chain, NodeFactory.PROTOCOL_VERSION, OUTSIDER, admission, runtime),
                         listener)) {
             int patience = chain.equals(chains.get(OWN_LEDGER)) ? 30 : 2;
             return listener.heard.await(patience, TimeUnit.SECONDS)

@@ -67,6 +67,9 @@ final class NeighbourTrial {
         readers.join();
         long millis = sum(fleet.askAll("millis", hostile, hostile + 1, PROCESSOR_TIME));
         long answered = sum(fleet.askAll("calm", hostile));
+        if (answered == 0) {
+            throw new IllegalStateException("the phase proves nothing: no request of the flood was answered");
+        }
         Output.say(
                 "  %,6.0f transfers/s beside a flood %s (it got %,d answers and %,d ms)",
                 rate, quota == NO_QUOTA ? "without a quota" : "at a full quota", answered, millis);
