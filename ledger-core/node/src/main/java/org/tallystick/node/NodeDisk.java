@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import org.tallystick.node.internal.DirectoryUsage;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.storage.attachments.FileAttachmentStore;
@@ -15,6 +16,11 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
  */
 record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
     static NodeDisk of(NodeSettings settings) {
+        return of(settings, () -> 0);
+    }
+
+    /** The same for a tenant that also has bytes elsewhere, in the host's database. They count as its files do. */
+    static NodeDisk of(NodeSettings settings, LongSupplier elsewhere) {
         RocksDbStorage storage = RocksDbStorage.at(settings.file(TenantFiles.STORE))
                 .witnessedBy(settings.file(NodeSettings.STORE_WITNESS), settings.declaredLosses());
         Path attachments = settings.file("attachments");
@@ -25,8 +31,9 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
             DirectoryUsage usage = new DirectoryUsage(
                     settings.path(Setting.DIRECTORY), storage.directory(), attachments, System::nanoTime);
             FileAttachmentStore limited = FileAttachmentStore.at(
-                    attachments, () -> quota / 4 * 3 - usage.now().total());
-            return new NodeDisk(storage.quota(quota, () -> usage.now().other() + limited.sizeInBytes()), limited);
+                    attachments, () -> quota / 4 * 3 - usage.now().total() - elsewhere.getAsLong());
+            LongSupplier besideStore = () -> usage.now().other() + limited.sizeInBytes() + elsewhere.getAsLong();
+            return new NodeDisk(storage.quota(quota, besideStore), limited);
         });
     }
 

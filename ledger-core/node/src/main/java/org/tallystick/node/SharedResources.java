@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
@@ -87,13 +88,15 @@ final class SharedResources implements AutoCloseable {
     /** Opens the ledger of a tenant; {@code others} gives those of the host that are open, by name. */
     Ledger open(String name, NodeSettings tenant, Function<String, Optional<Ledger>> others) {
         NetworkSettings network = new NetworkSettings(tenant);
+        Optional<SqlProjection> lists = projection(name, tenant);
+        LongSupplier inDatabase = lists.isPresent() && database.isPresent() ? lists.get()::schemaBytes : () -> 0;
         LedgerBuilder node = tenant.builder(
                         additions.contracts(),
                         network.transportOn(peers),
-                        NodeDisk.of(tenant).sharing(memory),
+                        NodeDisk.of(tenant, inDatabase).sharing(memory),
                         vaults)
                 .host(threads);
-        tenant.addServices(node, projection(name, tenant), http.map(port -> network.gatewayOn(port, name)));
+        tenant.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)));
         FirstRoles.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
         new BridgeSettings(tenant).relays(others).forEach(node::service);
         additions.customizers().forEach(customizer -> customizer.accept(name, node));

@@ -67,6 +67,7 @@ final class Follower {
     private final NodeRuntime runtime;
     private final Runnable writer;
     private final Executor braking;
+    private final SchemaSize size;
     private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean resting = new AtomicBoolean(true);
@@ -88,6 +89,7 @@ final class Follower {
         Executor thread = runtime.serial("projection");
         this.writer = () -> thread.execute(this::takeTurn);
         this.braking = runtime.serial("projection-brake");
+        this.size = new SchemaSize(runtime::nanoTime);
     }
 
     Status status() {
@@ -102,6 +104,14 @@ final class Follower {
     Duration behindFor() {
         wake();
         return Duration.ofNanos(runtime.nanoTime() - caughtUpAt);
+    }
+
+    /** The bytes of the schema as last measured. Has the writer measure again if that is long ago. */
+    long schemaBytes() {
+        if (size.requestIfOld()) {
+            wake();
+        }
+        return size.bytes();
     }
 
     /** Makes the writer look for missing tables and columns. */
@@ -214,6 +224,7 @@ final class Follower {
                 BooleanSupplier mustStop = () -> cancelled || watch.isBrokenOff();
                 return follow(
                         new ProjectionTracker(ledger, sql, target.derived(), mustStop, runtime::nanoTime, this::pause),
+                        sql,
                         watch);
             } finally {
                 writing = null;
@@ -222,12 +233,14 @@ final class Follower {
     }
 
     /** Takes steps until the turn ends, without a pause as long as the database is behind and moves. */
-    private TurnEnd follow(ProjectionTracker tracker, TurnWatch watch) throws SQLException {
+    private TurnEnd follow(ProjectionTracker tracker, SqlSession sql, TurnWatch watch) throws SQLException {
         long turnBegan = runtime.nanoTime();
         boolean isLastRound = false;
         int idleRounds = 0;
         for (long round = 0; !cancelled; round++) {
             watch.beginStep();
+            size.renewIfWanted(
+                    () -> SchemaSize.measure(sql)); // first, as a step can fail while the ledger is at its quota
             long began = runtime.nanoTime();
             long head = ledger.head().height();
             if (tablesMissing) {

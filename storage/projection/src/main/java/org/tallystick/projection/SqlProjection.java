@@ -258,6 +258,15 @@ public final class SqlProjection implements Projection {
         follower.wake();
     }
 
+    /**
+     * The bytes that the schema of a {@link #tenant} takes in PostgreSQL, with its indexes, as last measured. A call has it measured
+     * again in the background, at most every five seconds. It is 0 before the first measurement, in H2, and for a projection that is no
+     * tenant's. Does not block.
+     */
+    public long schemaBytes() {
+        return follower != null && source instanceof TenantSchema ? follower.schemaBytes() : 0;
+    }
+
     private Status status() {
         return follower == null ? Status.UNKNOWN : follower.status();
     }

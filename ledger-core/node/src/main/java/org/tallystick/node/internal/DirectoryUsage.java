@@ -18,6 +18,9 @@ import java.util.function.LongSupplier;
 public final class DirectoryUsage {
     private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A disk that has hung during one measurement must not put the next off for minutes. */
+    private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** A directory with many files is measured less often: in one of this many parts of the time. */
     private static final int PARTS_OF_TIME = 50;
 
@@ -58,7 +61,9 @@ public final class DirectoryUsage {
             sizes = new Sizes(
                     sizeOf(database, Set.of()) + sizeOf(votes, Set.of()),
                     sizeOf(directory, Set.of(database, votes, attachments)));
-            validUntil = began + Math.max(MIN_INTERVAL_NANOS, PARTS_OF_TIME * (nanoTime.getAsLong() - began));
+            long ended = nanoTime.getAsLong();
+            long interval = Math.max(MIN_INTERVAL_NANOS, PARTS_OF_TIME * (ended - began));
+            validUntil = ended + Math.min(interval, MAX_INTERVAL_NANOS);
         }
         return sizes;
     }

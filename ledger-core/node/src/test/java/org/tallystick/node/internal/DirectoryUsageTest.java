@@ -42,6 +42,19 @@ class DirectoryUsageTest {
     }
 
     @Test
+    void aMeasurementThatHasHungLastsTenSeconds() throws IOException {
+        Path node = home.resolve("node");
+        long tenSeconds = Duration.ofSeconds(10).toNanos();
+        DirectoryUsage usage =
+                new DirectoryUsage(node, node.resolve("store"), node.resolve("attachments"), () -> now += tenSeconds);
+        assertThat(usage.now().total()).isZero();
+
+        write("lists/lists.mv.db", 20);
+
+        assertThat(usage.now().total()).isEqualTo(20);
+    }
+
+    @Test
     void aMeasurementLastsASecond() throws IOException {
         DirectoryUsage usage = usageOf("node");
         assertThat(usage.now().total()).isZero();

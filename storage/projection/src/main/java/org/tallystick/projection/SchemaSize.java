@@ -1,0 +1,78 @@
+package org.tallystick.projection;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.model.SafeText;
+
+/** The room that a tenant's schema takes in PostgreSQL. Any thread asks; the writer measures, and only when asked. */
+final class SchemaSize {
+    /** A measurement is repeated no sooner. */
+    static final Duration VALIDITY = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaSize.class);
+
+    /** With indexes and large values. The catalog of dependencies has an index by schema, which that of tables lacks. */
+    private static final String QUERY = "select coalesce(sum(pg_total_relation_size(objid)), 0) from pg_depend"
+            + " where refclassid = 'pg_namespace'::regclass and classid = 'pg_class'::regclass"
+            + " and refobjid = (select oid from pg_namespace where nspname = current_schema())";
+
+    /** One look at the database. */
+    @FunctionalInterface
+    interface Measurement {
+        long take() throws SQLException;
+    }
+
+    private final LongSupplier nanoTime;
+    private volatile long bytes;
+    private volatile long validUntil;
+    private volatile boolean isWanted;
+
+    SchemaSize(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.validUntil = nanoTime.getAsLong();
+    }
+
+    /** Measures the schema of a session in a transaction of its own; 0 in H2. */
+    static long measure(SqlSession sql) throws SQLException {
+        if (!sql.isPostgres()) {
+            return 0;
+        }
+        sql.beginBrief();
+        try {
+            return sql.queryFirst(QUERY, row -> row.getLong(1)).orElseThrow();
+        } finally {
+            sql.rollback();
+        }
+    }
+
+    /** The last measurement; 0 before the first. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Asks for a measurement if the last is too old, and returns whether it has. */
+    boolean requestIfOld() {
+        boolean isOld = nanoTime.getAsLong() - validUntil >= 0;
+        if (isOld) {
+            isWanted = true;
+        }
+        return isOld;
+    }
+
+    /** If the measurement fails, as at a locked table, the last one stands for another while. */
+    void renewIfWanted(Measurement measurement) {
+        if (!isWanted) {
+            return;
+        }
+        try {
+            bytes = measurement.take();
+        } catch (SQLException e) {
+            LOG.debug("the schema cannot be measured", SafeText.thrown(e));
+        }
+        validUntil = nanoTime.getAsLong() + VALIDITY.toNanos();
+        isWanted = false;
+    }
+}
