@@ -11,7 +11,7 @@ Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
-const { sharesFor } = await import('#gateway/js/page/screens/stake.js');
+const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
@@ -128,4 +128,10 @@ test('after a conviction an amount to unbond is still tokens, and not shares', (
   assert.equal(sharesFor('900', bonded), '1000');
   assert.equal(sharesFor('1', bonded), '2');
   assert.equal(sharesFor('5', undefined), '5');
+});
+
+test('only the operator of a candidate is shown its commission', () => {
+  const candidates = [{ operator: 'aa', commission: '17' }];
+  assert.equal(commissionOf('aa', candidates), '17');
+  assert.equal(commissionOf('bb', candidates), '0');
 });

@@ -69,7 +69,9 @@ final class StakeCommand implements Remote {
         if (words.isEmpty()) {
             AccountId account = signing.account(node);
             return new StakeReport(
-                            summary, node.ledger().query(new StakesOf(account)).join())
+                            summary,
+                            account,
+                            node.ledger().query(new StakesOf(account)).join())
                     .reply(FeesContract.asset(node.ledger().genesis().economy().orElseThrow()));
         }
         AccountClient client = signing.at(node);
@@ -168,7 +170,7 @@ final class StakeCommand implements Remote {
         if (named.size() != 1) {
             throw Exit.USAGE.because((named.isEmpty() ? "no listed candidate has" : "several candidates have had")
                     + " the name " + SafeText.quote(given)
-                    + "; give its operator's account, which tallystick stake --json shows");
+                    + "; give a name that tallystick stake lists, or the operator's account, which --json adds");
         }
         return named.get(0);
     }

@@ -12,11 +12,12 @@ import org.tallystick.contract.staking.StakingRecords.Summary;
 import org.tallystick.contract.staking.StakingRecords.TokenFigures;
 import org.tallystick.contract.staking.StakingRecords.UnbondingStake;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Reply;
 
 /** What {@code tallystick stake} shows: all candidates, and the stake of one account. */
-record StakeReport(Summary summary, Stakes own) {
+record StakeReport(Summary summary, AccountId account, Stakes own) {
     private static final String ROW = "%-16s %-10s %7s %16s %14s %10s\n";
 
     Reply reply(Hash asset) {
@@ -30,6 +31,10 @@ record StakeReport(Summary summary, Stakes own) {
             text.append("You have " + stake.amount() + " with " + nameOf(stake.operator()) + ", and can claim "
                     + stake.rewards() + ".\n");
         }
+        if (!commission().isZero()) {
+            text.append("As the operator of " + nameOf(account) + " you can also claim a commission of " + commission()
+                    + ".\n");
+        }
         for (UnbondingStake stake : own.unbonding()) {
             String release =
                     stake.releasedAt().map(time -> "is released at " + time).orElse("still carries power");
@@ -42,6 +47,15 @@ record StakeReport(Summary summary, Stakes own) {
                 .with(
                         "candidates",
                         summary.candidates().stream().map(StakeReport::json).toList());
+    }
+
+    /** What the account can claim as an operator, which the rewards of its stake leave out. */
+    private Amount commission() {
+        return summary.candidates().stream()
+                .filter(profile -> profile.operator().equals(account))
+                .map(Profile::commission)
+                .findFirst()
+                .orElse(Amount.ZERO);
     }
 
     private String row(Profile profile) {

@@ -34,7 +34,7 @@ class StakeReportTest {
                 stake,
                 power,
                 Amount.of(12),
-                Amount.ZERO);
+                Amount.of(number));
     }
 
     @Test
@@ -45,7 +45,10 @@ class StakeReportTest {
         Stakes own = new Stakes(
                 List.of(), List.of(new UnbondingStake(all.get(0).operator(), Amount.of(7), Optional.empty())));
 
-        String text = new StakeReport(new Summary(StakingTerms.DEFAULT, token, 1, true, all), own)
+        String text = new StakeReport(
+                        new Summary(StakingTerms.DEFAULT, token, 1, true, all),
+                        all.get(1).operator(),
+                        own)
                 .reply(Hash.ZERO)
                 .text();
 
@@ -53,6 +56,7 @@ class StakeReportTest {
                 .containsPattern("v2 +elected +75.0% +4000000000 +12 +5%")
                 .containsPattern("v3 +convicted +25.0%")
                 .containsPattern("v4 +candidate +- ")
+                .contains("As the operator of v3 you can also claim a commission of 3.")
                 .contains("You are unbonding 7 from v2; it still carries power.");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
     }

@@ -19,6 +19,7 @@ import { ABSENT } from '../values.js';
  * @property {string} ownStake
  * @property {string} power
  * @property {string} earned
+ * @property {string} commission what its operator can claim
  */
 
 /**
@@ -117,11 +118,21 @@ function termsCard({ terms }) {
   return card(t('stake.terms'), figures);
 }
 
+/**
+ * What an account can claim as an operator, which the rewards of its stake leave out.
+ * @param {string} account
+ * @param {Pick<Profile, 'operator' | 'commission'>[]} candidates
+ */
+export function commissionOf(account, candidates) {
+  return candidates.find(({ operator }) => operator === account)?.commission ?? '0';
+}
+
 /** @param {string} account */
 async function ownStakes(account) {
   const [{ candidates }, { bonded, unbonding }] = await Promise.all([readSummary(), readStakes(account)]);
   const nameOf = (/** @type {string} */ operator) =>
     candidates.find((profile) => profile.operator === operator)?.candidate.validator.name ?? short(operator);
+  const commission = commissionOf(account, candidates);
   const rows = [
     ...bonded.map(({ operator, amount, rewards }) => [
       nameOf(operator),
@@ -129,6 +140,7 @@ async function ownStakes(account) {
       number(amount),
       number(rewards),
     ]),
+    ...(commission === '0' ? [] : [[nameOf(account), t('stake.asOperator'), ABSENT, number(commission)]]),
     ...unbonding.map(({ operator, amount, releasedAt }) => [
       nameOf(operator),
       releasedAt ? phrase('stake.releasedAt', { time: time(releasedAt) }) : t('stake.stillInPower'),

@@ -37,6 +37,7 @@ export const STAKE_EN = {
   'stake.toClaim': 'Rewards to claim',
   'stake.bonded': 'bonded',
   'stake.releasedAt': 'released from {time}',
+  'stake.asOperator': 'commission as its operator',
   'stake.stillInPower': 'unbonding, still counts as power',
   'stake.bond': 'Bond',
   'stake.unbond': 'Unbond',

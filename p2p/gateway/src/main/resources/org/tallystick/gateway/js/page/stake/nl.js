@@ -37,6 +37,7 @@ export const STAKE_NL = {
   'stake.toClaim': 'Beloning om op te nemen',
   'stake.bonded': 'ingezet',
   'stake.releasedAt': 'vrij vanaf {time}',
+  'stake.asOperator': 'commissie als beheerder',
   'stake.stillInPower': 'teruggetrokken, telt nog mee',
   'stake.bond': 'Inzetten',
   'stake.unbond': 'Terugtrekken',
