@@ -15,6 +15,15 @@ test('an offer lasts while the base price doubles, within the limit', () => {
   assert.throws(() => offerFor(QUOTE, ECONOMY, { limit: 5_999 }, SIZE), { reason: 'FEE_TOO_LOW' });
 });
 
+test('an account or a key in place of a sponsor is told what a sponsor is', () => {
+  for (const mistake of [KEY_B.account, KEY_B, { account: KEY_B.account }]) {
+    const sponsor = /** @type {never} */ (mistake);
+    assert.throws(() => offerFor(QUOTE, ECONOMY, { sponsor }, SIZE), { reason: 'MALFORMED', message: /account, sign/ });
+  }
+  const sponsor = { account: KEY_B.account, sign: async () => [] };
+  assert.equal(offerFor(QUOTE, ECONOMY, { sponsor }, SIZE).fee.sponsor, KEY_B.account);
+});
+
 test('a lying quote gets no more than the limit that follows from the genesis', () => {
   assert.equal(offerFor({ ...QUOTE, basePrice: '10000' }, ECONOMY, {}, SIZE).fee.max, 20_000_000n);
   assert.throws(() => offerFor({ ...QUOTE, basePrice: '10001' }, ECONOMY, {}, SIZE), { reason: 'FEE_TOO_LOW' });

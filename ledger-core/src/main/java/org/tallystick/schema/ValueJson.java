@@ -99,8 +99,8 @@ public final class ValueJson {
                 case MONTH -> TimeFields.parseMonth(text);
                 case DURATION -> TimeFields.parseDuration(text);
                 case DECIMAL -> Decimal.parse(text);
-                case HASH -> Hash.fromHex(text);
-                case ACCOUNT -> AccountId.fromHex(text);
+                case HASH -> parseId(text);
+                case ACCOUNT -> new AccountId(parseId(text));
                 case KEY -> PublicKey.parse(text);
                 case SIGNATURE -> parseSignature(text);
                 case BOOLEAN, NOTHING -> parseBoolean(text);
@@ -119,6 +119,14 @@ public final class ValueJson {
             case DECIMAL -> "a decimal such as -12.5, with at most 20 digits before the point and 18 after it";
             default -> "a value of the type " + type;
         };
+    }
+
+    private static Hash parseId(String text) {
+        try {
+            return Hash.fromHex(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("expected an id of 64 hexadecimal digits", e);
+        }
     }
 
     private static long parseLong(String text) {

@@ -3,6 +3,7 @@ package org.tallystick.node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -113,6 +114,8 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     public static LedgerTemplate load(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return TemplateJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
+        } catch (NoSuchFileException e) {
+            throw new LedgerException("there is no template " + file + "; get it from the member that made it", e);
         } catch (IOException e) {
             throw new LedgerException("the template " + file + " cannot be read: " + e, e);
         } catch (MalformedException e) {

@@ -12,6 +12,8 @@ import org.tallystick.gateway.HttpPort;
 import org.tallystick.model.AccountId;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.PeerPort;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.ValueJson;
 
 /** Makes transports, gateways and the ports of a host from their settings. Nothing is opened. */
 record NetworkSettings(NodeSettings settings) {
@@ -91,10 +93,16 @@ record NetworkSettings(NodeSettings settings) {
                 : Optional.of(settings.read(Setting.GATEWAY_LISTEN, NetworkSettings::address));
     }
 
+    /** The accounts that may read everything. */
+    private List<AccountId> readers() {
+        return settings.each(
+                Setting.GATEWAY_READERS, text -> (AccountId) ValueJson.parse(FieldType.Basic.ACCOUNT, text));
+    }
+
     private HttpGateway withReaders(HttpGateway gateway) {
         settings.each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
         settings.each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
-        settings.each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));
+        readers().forEach(gateway::reader);
         settings.each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));
         return gateway;
     }

@@ -255,7 +255,8 @@ public final class NodeSettings implements AutoCloseable {
         if (!Files.exists(path(Setting.GENESIS))) {
             throw wrong(
                     Setting.GENESIS,
-                    "there is no " + path(Setting.GENESIS) + "; join a ledger, or set " + prefix
+                    "there is no " + path(Setting.GENESIS) + "; for a host of many ledgers set " + prefix
+                            + "tenants=true. Else join a ledger, or set " + prefix
                             + "development=true for one of your own");
         }
         return GenesisFile.load(path(Setting.GENESIS));

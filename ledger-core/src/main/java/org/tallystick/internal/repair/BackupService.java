@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -102,6 +103,8 @@ public final class BackupService {
         try (InputStream in = openFileOrPipe(file)) {
             Backup.restore(in, storage, chainId, FinalChain.SCHEMA_VERSION);
             return file;
+        } catch (NoSuchFileException e) {
+            throw new LedgerException("there is no backup " + file, e);
         } catch (IOException e) {
             throw new LedgerException("the backup " + file + " cannot be read: " + e, e);
         }

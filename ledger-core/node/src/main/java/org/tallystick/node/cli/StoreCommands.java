@@ -22,6 +22,7 @@ import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -147,8 +148,17 @@ final class StoreCommands {
                 throw Exit.USAGE.because(
                         "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
             }
-            StoreReport report = LedgerStores.verify(
-                    RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
+            StoreReport report;
+            try {
+                report = LedgerStores.verify(
+                        RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
+            } catch (StorageException e) {
+                if (e.kind() == StorageException.Kind.LOCKED && program.tenant().isPresent()) {
+                    throw Exit.IN_USE.because("the tenant's store is open; first type tallystick tenant suspend "
+                            + program.tenant().get());
+                }
+                throw e;
+            }
             return findings(
                     "Checked " + report.blocks() + " blocks and " + report.keys() + " keys.",
                     report.findings(),

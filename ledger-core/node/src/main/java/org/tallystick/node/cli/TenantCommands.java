@@ -232,7 +232,8 @@ final class TenantCommands {
         @Override
         public Reply run(RunningHost running) {
             if (!running.tenant(name).chainId().equals(id)) {
-                throw Exit.OTHER_LEDGER.because(name + " has another id; nothing was done");
+                throw Exit.OTHER_LEDGER.because(
+                        name + " has another id, which tallystick tenant show prints; nothing was done");
             }
             running.host().destroy(name);
             return Reply.ok(name + " is destroyed here. Backups and the other members' copies are not.");

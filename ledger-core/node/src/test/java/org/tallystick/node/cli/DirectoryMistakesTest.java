@@ -28,6 +28,13 @@ class DirectoryMistakesTest extends Terminal {
     }
 
     @Test
+    void aHostThatLacksItsSettingIsToldOfIt() {
+        ok("a", "init a");
+
+        assertThat(type("a", "run").err()).contains("tenants=true");
+    }
+
+    @Test
     void anEmptyMountPointIsNotMadeIntoAStoreByACheckButTakesABackup() throws Exception {
         Path home = directory.resolve("a");
         NodeSettings settings = new NodeSettings(

@@ -65,7 +65,8 @@ public final class HostTls {
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
             if (chain.length != 1
                     || !SelfSignedCertificate.publicKeyOf(chain[0]).equals(key)) {
-                throw new CertificateException("the other host has another node key or passphrase");
+                throw new CertificateException(
+                        "the other host has another node key or passphrase, or the address is not its host.listen");
             }
         }
 

@@ -2,11 +2,11 @@
 import { fromHex, tag, toHex } from './bytes.js';
 import { readTransaction } from './claims.js';
 import { check } from './errors.js';
-import { signWithAll } from './keys.js';
+import { Key, signWithAll } from './keys.js';
 
 /** @import { Connection } from './connection.js' */
 /** @import { Economy } from './genesis.js' */
-/** @import { Key, KeyData } from './keys.js' */
+/** @import { KeyData } from './keys.js' */
 /** @import { SignedTransaction, TransactionBody } from './signing.js' */
 
 /**
@@ -41,9 +41,14 @@ function smaller(first, second) {
  * @param {Economy} economy
  * @param {Payment} payment
  * @param {{signatures: number, maxResourceLimit: number | bigint | string}} transaction
- * @throws {LedgerError} FEE_TOO_LOW if the present price is above the limit
+ * @throws {LedgerError} FEE_TOO_LOW if the present price is above the limit; MALFORMED for an account or key as sponsor
  */
 export function offerFor(quote, economy, { limit, tip = 0, sponsor }, { signatures, maxResourceLimit }) {
+  const isSponsor = typeof sponsor?.sign === 'function' && !(sponsor instanceof Key);
+  check(
+    !sponsor || isSponsor,
+    'payment.sponsor must be { account, sign }, where sign returns what signAsSponsor gives',
+  );
   const bound = BigInt(limit ?? BigInt(economy.minPrice) * UNITS_OF_DEFAULT_LIMIT);
   const ofSender = BigInt(signatures - 1) * BigInt(quote.signatureUnits);
   const ofSponsor = sponsor ? SPONSOR_SIGNATURES * BigInt(quote.signatureUnits) : 0n;
