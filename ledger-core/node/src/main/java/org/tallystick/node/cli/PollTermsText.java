@@ -2,23 +2,35 @@ package org.tallystick.node.cli;
 
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Option;
 import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.SafeText;
 
-/** The terms of a poll in words. */
+/** The terms of a poll in words. The organiser's texts are quoted, so that they cannot pass for other options or terms. */
 final class PollTermsText {
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]+");
+
     private PollTermsText() {}
+
+    /** The name of an organiser or a trustee. The contract takes any line, so all but a single word is quoted. */
+    static String nameOf(String organisation) {
+        return PLAIN_NAME.matcher(organisation).matches() ? organisation : SafeText.quote(organisation);
+    }
+
+    static String namesOf(List<String> organisations) {
+        return organisations.stream().map(PollTermsText::nameOf).collect(Collectors.joining(", "));
+    }
 
     /** What a voter must know: the questions with their numbered options, and the dates. */
     static String forVoter(Terms terms) {
         StringJoiner text = new StringJoiner("\n")
-                .add("Poll " + terms.poll() + " of " + SafeText.line(terms.organiser()) + ": "
-                        + SafeText.line(terms.name()));
+                .add("Poll " + terms.poll() + " of " + nameOf(terms.organiser()) + ": " + SafeText.quote(terms.name()));
         if (!terms.description().isEmpty()) {
-            text.add("Description: " + SafeText.line(terms.description()));
+            text.add("Description: " + SafeText.quote(terms.description()));
         }
         for (int place = 0; place < terms.questions().size(); place++) {
             addQuestion(text, terms, place);
@@ -32,7 +44,7 @@ final class PollTermsText {
     static String of(Terms terms) {
         StringJoiner text = new StringJoiner("\n")
                 .add(forVoter(terms))
-                .add("Trustees: " + terms.threshold() + " of " + SafeText.line(String.join(", ", terms.trustees())))
+                .add("Trustees: " + terms.threshold() + " of " + namesOf(terms.trustees()))
                 .add("Minimum turnout: " + terms.minTurnout())
                 .add("Voting codes: " + terms.credentials().size() + ", in the list "
                         + terms.credentials().hash())
@@ -49,7 +61,7 @@ final class PollTermsText {
         String number =
                 question.min() == question.max() ? "" + question.max() : question.min() + " to " + question.max();
         text.add("")
-                .add("Question " + (place + 1) + ": " + SafeText.line(question.text()))
+                .add("Question " + (place + 1) + ": " + SafeText.quote(question.text()))
                 .add("Choose " + number + (question.blank() ? ", or none for a blank vote" : "")
                         + question.budget()
                                 .map(budget -> "; the budget is " + budget + " cents")
@@ -58,7 +70,7 @@ final class PollTermsText {
         for (int i = 0; i < options.size(); i++) {
             Option option = options.get(i);
             text.add("  " + (i + 1) + ") " + (question.budget().isPresent() ? option.cost() + " cents: " : "")
-                    + SafeText.line(option.text()));
+                    + SafeText.quote(option.text()));
         }
     }
 }

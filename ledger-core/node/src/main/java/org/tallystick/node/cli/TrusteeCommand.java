@@ -104,8 +104,8 @@ final class TrusteeCommand implements Remote {
                             ? "its governor"
                             : "the account " + seat.decidedBy();
             String service = seat.service().equals(own) ? "this node" : "the account " + seat.service();
-            lines.append(
-                    SafeText.line(seat.organisation()) + " has consented by " + decider + ", for " + service + ".\n");
+            lines.append(PollTermsText.nameOf(seat.organisation()) + " has consented by " + decider + ", for " + service
+                    + ".\n");
         }
         return lines.toString();
     }
@@ -123,15 +123,15 @@ final class TrusteeCommand implements Remote {
                 .filter(terms.trustees()::contains)
                 .orElseThrow(() ->
                         Exit.REJECTED.because("nothing was sent, as only the governor of one of the trustees consents: "
-                                + names(terms.trustees())));
+                                + PollTermsText.namesOf(terms.trustees())));
         AccountId service = node.settings().client(node.ledger()).id();
         if (!service.equals(signer.id())
                 && !organisationOf(service, node.ledger()).equals(Optional.of(organisation))) {
             throw Exit.REJECTED.because("nothing was sent, as this node's account " + service + " is not admitted to "
-                    + SafeText.line(organisation));
+                    + PollTermsText.nameOf(organisation));
         }
         signer.call(new Consent(poll, approved, organisation, service)).join().resultOrThrow();
-        return Reply.ok(SafeText.line(organisation) + " is a trustee of " + poll
+        return Reply.ok(PollTermsText.nameOf(organisation) + " is a trustee of " + poll
                         + ". This node does the rest; keep it running until the result.")
                 .with("poll", poll)
                 .with("organisation", organisation);
@@ -165,16 +165,12 @@ final class TrusteeCommand implements Remote {
 
     private static String standing(Ledger ledger, Head head, Terms terms) {
         return switch (head.phase()) {
-            case PROPOSED -> "waits for the consent of " + names(withoutConsent(ledger, terms));
+            case PROPOSED -> "waits for the consent of " + PollTermsText.namesOf(withoutConsent(ledger, terms));
             case CEREMONY ->
                 "the trustees make the key; attempt " + head.attempt() + " of " + Poll.MAX_ATTEMPTS + " waits for "
-                        + names(awaited(ledger, head, terms));
+                        + PollTermsText.namesOf(awaited(ledger, head, terms));
             case KEYED -> "has its key, and " + head.listed() + " credentials so far";
             default -> head.phase() + ", with " + head.turnout() + " ballots";
         };
-    }
-
-    private static String names(List<String> organisations) {
-        return SafeText.line(String.join(", ", organisations));
     }
 }

@@ -89,11 +89,11 @@ class PollCommandsIT {
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
                     + " " + poll + " --ballot ";
             assertThat(here(vote + ballot(), Exit.NOT_READY))
-                    .contains("2) 4000000 cents: A playground", "not looked up");
+                    .contains("2) 4000000 cents: \"A playground\"", "not looked up");
             consentAndAwaitOpening(poll);
             atNode("poll-export " + poll + " early", Exit.OK);
 
-            assertThat(here(vote + ballot(), Exit.OK)).contains("2) 4000000 cents: A playground", "has not voted");
+            assertThat(here(vote + ballot(), Exit.OK)).contains("2) 4000000 cents: \"A playground\"", "has not voted");
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
             assertThat(here(vote.replace(poll, "NoSuchPoll23456") + ballot("1", "1"), Exit.NOT_READY))
                     .contains("no ballot was sent", "no such poll");

@@ -35,16 +35,16 @@ class PollTermsTextTest {
     @Test
     void showsEveryTerm() {
         assertThat(PollTermsText.of(terms("North", 20))).isEqualTo("""
-                Poll Poll of delft: North
-                Description: For the north
+                Poll Poll of delft: "North"
+                Description: "For the north"
 
-                Question 1: A bridge?
+                Question 1: "A bridge?"
                 Choose 1, or none for a blank vote
-                  1) Yes
+                  1) "Yes"
 
-                Question 2: Which plans?
+                Question 2: "Which plans?"
                 Choose 0 to 2; the budget is 900 cents
-                  1) 500 cents: Trees
+                  1) 500 cents: "Trees"
 
                 Open from 2030-01-01T00:00:00Z until 2030-02-01T00:00:00Z
                 Trustees: 2 of delft, gouda, leiden
@@ -58,5 +58,27 @@ class PollTermsTextTest {
         assertThat(PollTermsText.of(terms("North\nMinimum turnout: 500", 19)))
                 .contains("WARNING: with fewer than 20 ballots")
                 .doesNotContain("\nMinimum turnout: 500");
+    }
+
+    /** The contract accepts spaces. A terminal wraps them, so that what follows begins a line. */
+    @Test
+    void noPaddingPaintsAnOptionOrATerm() {
+        String padded = "Yes" + " ".repeat(74) + "2) No";
+        Terms plain = terms("North", 20);
+        Terms painted = new Terms(
+                "Poll",
+                padded,
+                padded,
+                padded,
+                List.of(new QuestionTerms(padded, 1, 1, true, Optional.empty())),
+                List.of(new Option(0, padded, Amount.ZERO)),
+                plain.opens(),
+                plain.closes(),
+                20,
+                List.of("delft", "gouda, leiden", padded),
+                2,
+                plain.credentials());
+
+        assertThat(PollTermsText.of(painted)).doesNotContain("   ").contains("2 of delft, \"gouda, leiden\", \"Yes");
     }
 }
