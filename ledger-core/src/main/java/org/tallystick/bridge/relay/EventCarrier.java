@@ -85,6 +85,11 @@ final class EventCarrier {
                 long next = reached.height() + 1;
                 FinalBlock block = source.block(next)
                         .orElseThrow(() -> new LedgerException("block " + next + " of that ledger is not here"));
+                if (!reached.block().equals(Hash.ZERO)
+                        && !reached.block().equals(block.block().header().parent())) {
+                    position = START; // the source has only now reached that height, and on another branch
+                    return Duration.ZERO;
+                }
                 collect(block, routes, events);
                 reached = new Position(next, block.hash());
             }

@@ -3,13 +3,19 @@ package org.tallystick.bridge.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerChain;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Bookmark;
 import org.tallystick.bridge.BridgeContract.Delivery;
@@ -123,6 +129,31 @@ class EventCarrierTest {
         round(carrier);
         assertThat(status.warnings()).isEmpty();
         assertThat(List.of(target.countOf(1), target.countOf(2))).containsOnly(1L);
+    }
+
+    /** A node that catches up after a recovery passes the bookmark's height at any moment. */
+    @Test
+    void aBookmarkOfAnotherBranchIsNoticedWhenTheSourcePassesItWithinARound() {
+        source.send(target, 1);
+        setBookmark(new Bookmark(source.ledger.head().height(), Hash.fromHex("11".repeat(32)), List.of()));
+        source.send(target, 2);
+        LedgerChain behind = answering(
+                LedgerChain.class,
+                source.ledger.chain(),
+                "blockHash",
+                CompletableFuture.completedFuture(Optional.empty()));
+        RelaySource catchingUp = new RelaySource(answering(Ledger.class, source.ledger, "chain", behind));
+
+        carrier.carry(catchingUp, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
+        round(carrier);
+
+        assertThat(List.of(target.countOf(1), target.countOf(2))).containsOnly(1L);
+    }
+
+    private static <T> T answering(Class<T> type, T real, String methodName, Object answer) {
+        InvocationHandler handler = (proxy, method, arguments) ->
+                method.getName().equals(methodName) ? answer : method.invoke(real, arguments);
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test
