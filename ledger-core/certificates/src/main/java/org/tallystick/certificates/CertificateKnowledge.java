@@ -40,11 +40,18 @@ public final class CertificateKnowledge {
     private final long height;
     private final Instant asOf;
     private final Catalogue catalogue;
-    private final Optional<Checkpoint> checkpoint;
+    private final Optional<Basis> basis;
 
-    private CertificateKnowledge(
-            Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Checkpoint> checkpoint) {
-        this.checkpoint = checkpoint;
+    /**
+     * What proven knowledge rests on.
+     *
+     * @param given the latest checkpoint that the checker's owner has trusted
+     * @param reached the checkpoint that the file leads to
+     */
+    private record Basis(Checkpoint given, Bytes file, Checkpoint reached) {}
+
+    private CertificateKnowledge(Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Basis> basis) {
+        this.basis = basis;
         this.chainId = chainId;
         this.height = height;
         this.asOf = asOf;
@@ -58,6 +65,11 @@ public final class CertificateKnowledge {
      * @throws MalformedException when the file proves nothing, or not all of the catalogue; the message says why
      */
     public static CertificateKnowledge verify(LightClient client, Bytes file) throws MalformedException {
+        return verify(client, file, client.trusted());
+    }
+
+    private static CertificateKnowledge verify(LightClient client, Bytes file, Checkpoint given)
+            throws MalformedException {
         VerificationResult result = client.verify(file);
         if (result instanceof VerificationResult.Rejected rejected) {
             throw new MalformedException(
@@ -69,7 +81,11 @@ public final class CertificateKnowledge {
             BlockHeader block = proof.proof().subject();
             Instant asOf = Instant.ofEpochMilli(block.timestamp());
             return new CertificateKnowledge(
-                    block.chainId(), block.height(), asOf, catalogue, Optional.of(proof.checkpoint()));
+                    block.chainId(),
+                    block.height(),
+                    asOf,
+                    catalogue,
+                    Optional.of(new Basis(given, file, proof.checkpoint())));
         } catch (ContractRevert | LedgerException e) {
             throw new MalformedException("the proof does not have all kinds, keys and lists of certificates", e);
         }
@@ -99,6 +115,9 @@ public final class CertificateKnowledge {
      * The knowledge in a file if that is newer, and else this. Always update through this. An old file is a valid proof too, and
      * lacks the latest revocations; and validators that have been replaced can still sign a file that the genesis leads to.
      *
+     * <p>If the client has a later checkpoint than before, and this knowledge does not follow from it, a file of that checkpoint's
+     * block or a later one replaces it, however high it is. So a checkpoint ends a false branch, or one that a recovery has lost.
+     *
      * @param client as for {@link #verify}; the file is verified from its checkpoint or this knowledge's, whichever is later
      * @throws MalformedException as {@link #verify}, also for a file of earlier validators; go on with this knowledge
      * @throws IllegalArgumentException when the client is of another ledger
@@ -107,12 +126,26 @@ public final class CertificateKnowledge {
         if (!chainId.equals(client.trusted().chainId())) {
             throw new IllegalArgumentException("the client is of another ledger");
         }
-        LightClient latest = checkpoint
-                .filter(own -> own.height() > client.trusted().height())
+        Checkpoint trusted = client.trusted();
+        Checkpoint given =
+                basis.map(Basis::given).filter(own -> !isLater(trusted, own)).orElse(trusted);
+        boolean isWithdrawn = basis.filter(own -> isLater(trusted, own.given()))
+                .filter(own -> client.verify(own.file()) instanceof VerificationResult.Rejected)
+                .isPresent();
+        LightClient latest = basis.map(Basis::reached)
+                .filter(own -> !isWithdrawn && isLater(own, trusted))
                 .map(client::movedTo)
                 .orElse(client);
-        CertificateKnowledge offered = verify(latest, file);
-        return offered.height > height ? offered : this;
+        CertificateKnowledge offered = verify(latest, file, given);
+        boolean replaces = offered.height > height || (isWithdrawn && offered.height >= trusted.height());
+        return replaces ? offered : this;
+    }
+
+    /** The epoch comes first, since a recovery can go on from a lower height. */
+    private static boolean isLater(Checkpoint one, Checkpoint other) {
+        long epoch = one.config().epoch();
+        long otherEpoch = other.config().epoch();
+        return epoch == otherEpoch ? one.height() > other.height() : epoch > otherEpoch;
     }
 
     /** Checks a text in either form, without asking the bearer for a proof. Never throws on bad input. */

@@ -35,6 +35,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -87,7 +88,7 @@ class CertificateLedgerIT {
 
     /** Validators are replaced by a new epoch. Any change of the configuration begins one, and this needs no second node. */
     @Test
-    void aLongerBranchOfAnEpochThatHasEndedIsNoUpdate() throws Exception {
+    void aLongerBranchOfAnEpochThatHasEndedIsNoUpdateAndACheckpointEndsIt() throws Exception {
         decideAndProve(Delft.START, CheckCases.founding());
         decideAndProve(Delft.day(1), new SetDelay(1));
         Bytes honest = decideAndProve(Delft.day(2), new Refresh());
@@ -103,6 +104,15 @@ class CertificateLedgerIT {
 
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, forged));
         assertThat(known.updatedBy(client, honest)).isSameAs(known);
+
+        CertificateKnowledge misled = CertificateKnowledge.verify(client, forged);
+        LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(honest)).checkpoint());
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> misled.updatedBy(told, forged));
+        CertificateKnowledge cured = misled.updatedBy(told, honest);
+        assertThat(cured.catalogue()).isEqualTo(known.catalogue());
+        assertThat(cured.height()).isEqualTo(known.height());
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> cured.updatedBy(client, forged));
+        assertThat(known.updatedBy(told, honest)).isSameAs(known);
     }
 
     private Bytes decideAndProve(Instant now, Call<?>... calls) {
