@@ -27,6 +27,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.DossierContract;
 import org.tallystick.application.Kit;
 import org.tallystick.application.KitFixture;
 import org.tallystick.application.KitOperations.AboutKit;
@@ -62,6 +63,7 @@ import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
 import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
 import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
@@ -246,6 +248,31 @@ class StaffSignInTest {
 
         head.call(new LetBackIn(dirk.person()));
         assertThat(MadeUpProvider.signIn(home, "Dirk").staff()).isEqualTo(dirk);
+    }
+
+    /** The governors remove the service's account when they replace its key. */
+    @Test
+    void aShutOutOutlastsTheAccountThatMarkedIt() {
+        Staff wim = staffOf(newOfficer("Wim"));
+        ApplicationClient head = signedIn(TOWN, "Head");
+        AccountId former = nodes.account(TOWN, "former service");
+        nodes.decide(List.of(
+                new MembersContract.AdmitAccount("Assen", former),
+                new AccessContract.Grant(new Holder(DossierContract.CLERK, former, "Assen"), Terms.UNLIMITED)));
+        Holder mark = new Holder(StaffRoles.SHUT_OUT, new AccountId(wim.person()), "Assen");
+        Terms month = new Terms(Optional.of(town.now().plus(Duration.ofDays(30))), Amount.ZERO);
+        nodes.ledger(TOWN)
+                .account(nodes.key(TOWN, "former service"))
+                .call(new GrantToGuest(mark, month))
+                .join()
+                .resultOrThrow();
+
+        nodes.decide(List.of(new MembersContract.RemoveAccount("Assen", former)));
+
+        assertThat(listed(head, wim).shutOutUntil()).isPresent();
+        assertThatThrownBy(() -> signedIn(TOWN, "Wim")).hasMessage("PersonShutOut");
+        head.call(new LetBackIn(wim.person()));
+        assertThat(staffOf(signedIn(TOWN, "Wim"))).isEqualTo(wim);
     }
 
     @Test

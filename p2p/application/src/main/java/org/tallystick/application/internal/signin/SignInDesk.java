@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
@@ -28,6 +29,9 @@ import org.tallystick.application.signin.StaffSignIn.StaffMember;
 import org.tallystick.application.signin.StaffSignIn.SubmitConfirmation;
 import org.tallystick.application.signin.StaffSignIn.SubmitVouching;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Held;
+import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.DeviceRecords.Confirm;
 import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
@@ -114,7 +118,23 @@ public final class SignInDesk {
     }
 
     private boolean isShutOut(Hash person) {
-        return kit.hasRole(new AccountId(person), StaffRoles.SHUT_OUT);
+        return kit.hasRole(new AccountId(person), StaffRoles.SHUT_OUT) || hasLapsedMark(roles.mark(person));
+    }
+
+    /** A role lapses when the account that granted it is removed. A mark must not, or a new key of the service would end it. */
+    private boolean hasLapsedMark(Holder mark) {
+        Holder after = new Holder(mark.role(), mark.account(), AccessContract.EVERYWHERE);
+        List<Held> page;
+        do {
+            page = kit.query(new AccessContract.HoldersOf(mark.role(), Optional.of(after)));
+            for (Held held : page) {
+                after = held.holder();
+                if (after.equals(mark)) {
+                    return held.terms().until().filter(kit.now()::isBefore).isPresent();
+                }
+            }
+        } while (page.size() == AccessContract.MAX_HOLDERS && after.account().equals(mark.account()));
+        return false;
     }
 
     public void signOut(AccountId key) {

@@ -61,7 +61,7 @@ public record StaffRoles(String organisation, Map<String, Set<String>> groupsByR
         return new Revoke(mark(person));
     }
 
-    private Holder mark(Hash person) {
+    Holder mark(Hash person) {
         return new Holder(SHUT_OUT, new AccountId(person), organisation);
     }
 
