@@ -41,7 +41,7 @@ import org.tallystick.projection.SqlProjection;
 public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
     private static final int WORKERS = 64;
-    private static final int WORKERS_FOR_A_KEY = 16;
+    static final int WORKERS_FOR_A_KEY = 16; // and for all keys of a person together
     private static final int WORKERS_FOR_DOCUMENTS = 4;
     private static final int MAX_QUEUED = 1_024;
     private static final int IDLE_SECONDS = 60;

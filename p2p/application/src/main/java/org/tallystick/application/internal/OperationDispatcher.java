@@ -61,6 +61,7 @@ final class OperationDispatcher {
     private static final int WORKERS_FOR_REGULARS = 24;
 
     private final RunningKit kit;
+    private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
     private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
     private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
@@ -89,7 +90,7 @@ final class OperationDispatcher {
             Supplier<CompletableFuture<Bytes>> work =
                     () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
             return caller.isStaff()
-                    ? work.get()
+                    ? persons.serve(caller.person().orElseThrow(), work)
                     : guests.serve(() -> isAdmitted(account), () -> regulars.test(account), work);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
