@@ -80,11 +80,16 @@ record NetworkSettings(NodeSettings settings) {
             port.limits(limits());
             settings.each(Setting.GATEWAY_PROXIES, port::trustedProxy);
             if (!settings.text(Setting.GATEWAY_TOKEN_FILE).isEmpty()) {
-                String token = new String(settings.secret(Setting.GATEWAY_TOKEN_FILE));
-                settings.read(Setting.GATEWAY_TOKEN_FILE, unused -> port.operatorToken(token));
+                String first = operatorToken(); // an unfit one ends the start
+                settings.read(Setting.GATEWAY_TOKEN_FILE, unused -> port.operatorToken(first));
+                port.operatorToken(this::operatorToken);
             }
             return hasTls(local) ? port.tls(settings.path(Setting.GATEWAY_KEY_STORE), this::password) : port;
         });
+    }
+
+    private String operatorToken() {
+        return new String(settings.secret(Setting.GATEWAY_TOKEN_FILE));
     }
 
     Optional<InetSocketAddress> httpAddress() {

@@ -103,7 +103,7 @@ public final class HttpPort implements AutoCloseable {
         private Optional<Supplier<SSLContext>> tls = Optional.empty();
         private Optional<GatewayCertificate> certificate = Optional.empty();
         private GatewayLimits limits = GatewayLimits.DEFAULT;
-        private Optional<String> operatorToken = Optional.empty();
+        private Optional<Supplier<String>> operatorToken = Optional.empty();
         private BooleanSupplier isReady = () -> true;
         private Supplier<List<Metrics.Series>> hostMetrics = List::of;
         private Function<String, Optional<InetSocketAddress>> placement = name -> Optional.empty();
@@ -176,12 +176,26 @@ public final class HttpPort implements AutoCloseable {
          * @throws IllegalArgumentException unless it has at least 16 characters, all printable ASCII without spaces
          */
         public Builder operatorToken(String token) {
+            checkedToken(token);
+            return operatorToken(() -> token);
+        }
+
+        /**
+         * The same with a token that can be replaced. The source is asked when the port opens, and then each second on a thread of the
+         * port; it may block. While it throws or gives an unfit token, the path is closed and the log says why.
+         */
+        public Builder operatorToken(Supplier<String> source) {
+            Objects.requireNonNull(source, "source");
+            operatorToken = Optional.of(() -> checkedToken(source.get()));
+            return this;
+        }
+
+        private static String checkedToken(String token) {
             if (token.length() < MIN_TOKEN_LENGTH || !token.matches("[!-~]+")) {
                 throw new IllegalArgumentException("the operator's token needs at least " + MIN_TOKEN_LENGTH
                         + " characters of printable ASCII, without spaces");
             }
-            operatorToken = Optional.of(token);
-            return this;
+            return token;
         }
 
         /** Decides {@code /health/ready}, which otherwise says only that the port is open. Asked on any thread; must not block. */

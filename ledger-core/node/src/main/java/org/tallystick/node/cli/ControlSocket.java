@@ -54,11 +54,16 @@ import org.tallystick.node.Setting;
  */
 final class ControlSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
-    private static final int MAX_COMMANDS = 16;
+    /** Of one ledger. */
+    static final int MAX_COMMANDS = 16;
+
+    /** Of all tenants together, with those that wait for their {@link TenantTurns turn}. */
+    private static final int MAX_COMMANDS_OF_HOST = 256;
+
     private static final int MAX_REQUEST_BYTES = 4 << 20;
     private static final int MAX_CONTRACTS = 64;
     private static final int MAX_FILE_NAME = 4_096;
-    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration GREETING_TIMEOUT = Duration.ofSeconds(30);
     private static final long RETRY_MS = 100;
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final int MAX_PATH_BYTES = 100; // operating systems allow a socket little more
@@ -85,7 +90,7 @@ final class ControlSocket {
 
     /** Answers commands until the socket is closed. */
     static void serve(ServerSocketChannel server, Running node) throws InterruptedException {
-        Semaphore freeSlots = new Semaphore(MAX_COMMANDS);
+        Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_OF_HOST : MAX_COMMANDS);
         while (server.isOpen()) {
             try {
                 if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
@@ -196,7 +201,7 @@ final class ControlSocket {
                 node.configureBlocking(false).register(selector, SelectionKey.OP_READ);
                 if (selector.select(GREETING_TIMEOUT.toMillis()) == 0) {
                     throw Exit.NOT_READY.because(
-                            "the node is frozen, or busy with " + MAX_COMMANDS + " other commands; nothing was sent");
+                            "the node is frozen, or busy with too many other commands; nothing was sent");
                 }
             }
             node.configureBlocking(true);

@@ -18,8 +18,12 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.node.internal.tenant.TenantNames;
 
 /** The host as commands in its process see it. */
-record RunningHost(NodeHost host, NodeSettings settings) implements Running {
+record RunningHost(NodeHost host, NodeSettings settings, TenantTurns turns) implements Running {
     private static final long POLL_MS = 100;
+
+    RunningHost(NodeHost host, NodeSettings settings) {
+        this(host, settings, new TenantTurns(ControlSocket.MAX_COMMANDS, ControlSocket.GREETING_TIMEOUT));
+    }
 
     @Override
     public RunningNode node(Optional<String> tenant, Duration patience) throws InterruptedException {

@@ -311,7 +311,13 @@ public final class Tallystick {
     private Reply runHere(Remote command, Running process) throws Exception {
         if (tenant == null && command instanceof StatusCommand && process instanceof RunningHost host) {
             return host.status(command.patience());
+        } else if (tenant != null && process instanceof RunningHost host) {
+            return host.turns().run(tenant, () -> runOnLedger(command, process));
         }
+        return runOnLedger(command, process);
+    }
+
+    private Reply runOnLedger(Remote command, Running process) throws Exception {
         RunningNode node = process.node(tenant(), command.patience());
         return asksSettings ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
     }

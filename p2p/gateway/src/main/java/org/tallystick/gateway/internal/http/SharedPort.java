@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ public final class SharedPort implements SiteRouter {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
     private static final String THREAD_NAME = "tallystick-http-port";
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration TOKEN_INTERVAL = Duration.ofSeconds(1);
 
     private final PortSettings settings;
     private final SharingSettings sharing;
@@ -47,6 +49,7 @@ public final class SharedPort implements SiteRouter {
     private final PageFiles pageFiles = new PageFiles(Optional.empty());
     private final CacheShares caches = CacheShares.ofSharedPort();
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+    private final PortRoutes routes;
     private final PortSites sites;
     private final Forwarder forwarder;
 
@@ -62,7 +65,7 @@ public final class SharedPort implements SiteRouter {
      */
     public record SharingSettings(
             List<URI> domains,
-            Optional<String> operatorToken,
+            Optional<Supplier<String>> operatorToken,
             BooleanSupplier isReady,
             Supplier<List<Series>> hostMetrics,
             Function<String, Optional<InetSocketAddress>> placement) {}
@@ -72,12 +75,8 @@ public final class SharedPort implements SiteRouter {
         this.sharing = sharing;
         this.server = new PortServer(THREAD_NAME, settings);
         this.addresses = new LedgerAddresses(server.addresses(), sharing.domains());
-        PortRoutes routes = new PortRoutes(
-                () -> !server.hasStopped(),
-                sharing.isReady(),
-                this::hostMetrics,
-                this::ledgers,
-                sharing.operatorToken());
+        this.routes = new PortRoutes(
+                () -> !server.hasStopped(), sharing.isReady(), this::hostMetrics, this::ledgers, Optional.empty());
         this.sites = new PortSites(settings, server.runtime(), routes, pageFiles, verifier);
         this.forwarder = new Forwarder(
                 new UpstreamPool(settings, certifiedName(), server.runtime()),
@@ -101,10 +100,32 @@ public final class SharedPort implements SiteRouter {
      */
     public static SharedPort open(PortSettings settings, SharingSettings sharing) {
         SharedPort port = new SharedPort(settings, sharing);
+        sharing.operatorToken()
+                .ifPresent(
+                        source -> port.followToken(source, port.server.runtime().serial("token"), false));
         port.server.listen(port);
         port.scheduleTrim();
         LOG.info("the port for HTTP is at {}", port.uri());
         return port;
+    }
+
+    /** Takes the source's token now, and again after each interval. A failure ends the former token too: it may have leaked. */
+    private void followToken(Supplier<String> source, Executor thread, boolean hasFailedBefore) {
+        Optional<String> token = tokenOf(source, /* warns= */ !hasFailedBefore);
+        routes.replaceToken(token);
+        Runnable next = () -> followToken(source, thread, token.isEmpty());
+        server.runtime().schedule(TOKEN_INTERVAL, () -> thread.execute(next));
+    }
+
+    private static Optional<String> tokenOf(Supplier<String> source, boolean warns) {
+        try {
+            return Optional.of(source.get());
+        } catch (RuntimeException e) {
+            if (warns) {
+                LOG.warn("the port's metrics are closed until there is a token: {}", e.getMessage());
+            }
+            return Optional.empty();
+        }
     }
 
     /** One timer serves all ledgers, so that an idle one needs none. */

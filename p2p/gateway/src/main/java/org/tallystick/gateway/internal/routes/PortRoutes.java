@@ -42,7 +42,7 @@ public final class PortRoutes implements RequestAuthorizer {
     private final Supplier<List<Series>> ofHost;
     private final Supplier<Map<String, Supplier<List<Series>>>> ofLedgers;
     /** Hashes are compared, so that the time of a comparison tells nothing of the token. */
-    private final Optional<Hash> tokenHash;
+    private volatile Optional<Hash> tokenHash;
 
     /** @param ofLedgers gives the source of each ledger's figures, by its name */
     public PortRoutes(
@@ -56,6 +56,11 @@ public final class PortRoutes implements RequestAuthorizer {
         this.ofHost = ofHost;
         this.ofLedgers = ofLedgers;
         this.tokenHash = operatorToken.map(PortRoutes::hashOf);
+    }
+
+    /** From now on only this token opens the metrics; none if it is empty. */
+    public void replaceToken(Optional<String> operatorToken) {
+        tokenHash = operatorToken.map(PortRoutes::hashOf);
     }
 
     private static Hash hashOf(String token) {

@@ -1,0 +1,19 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class TenantTurnsTest {
+    private final TenantTurns turns = new TenantTurns(1, Duration.ofMillis(1));
+
+    @Test
+    void aFullShareRefusesOnlyItsTenantAndComesBackAfterAFailure() throws Exception {
+        assertThatThrownBy(() -> turns.run("assen", () -> turns.run("assen", () -> "second")))
+                .hasMessage("assen is busy with 1 other commands; nothing was done");
+
+        assertThat(turns.run("assen", () -> turns.run("breda", () -> "done"))).isEqualTo("done");
+    }
+}
