@@ -1,10 +1,7 @@
 package org.tallystick.application.signin;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,23 +77,32 @@ public final class OpenIdProvider implements IdentityProvider {
         /**
          * Authenticates the client by {@code private_key_jwt} with PS256.
          *
-         * @param pem an RSA key of at least 2048 bits, as {@code openssl genpkey} writes it; it is read now
+         * @param pem an RSA key of at least 2048 bits, as {@code openssl genpkey} writes it; it is read now, and for each sign-in
          * @throws UncheckedIOException when the file cannot be read
          */
         public Builder clientKey(Path pem) {
-            try {
-                String text = Files.readString(pem, StandardCharsets.ISO_8859_1);
-                client = Optional.of(ClientCredentials.ofKey(clientId, text));
-                return this;
-            } catch (IOException e) {
-                throw new UncheckedIOException("the client's key " + pem + " cannot be read", e);
-            }
+            client = Optional.of(ClientCredentials.inFile(pem, text -> ClientCredentials.ofKey(clientId, text)));
+            return this;
         }
 
         /** Authenticates the client by {@code client_secret_basic}, for a provider that takes no key. */
         public Builder clientSecret(String secret) {
-            client = Optional.of(ClientCredentials.ofSecret(clientId, requireText(secret, "the client's secret")));
+            client = Optional.of(credentialsOf(secret));
             return this;
+        }
+
+        /**
+         * As {@link #clientSecret}, with the text of a file. It is read now, and for each sign-in.
+         *
+         * @throws UncheckedIOException when the file cannot be read
+         */
+        public Builder clientSecretFile(Path file) {
+            client = Optional.of(ClientCredentials.inFile(file, text -> credentialsOf(text.strip())));
+            return this;
+        }
+
+        private ClientCredentials credentialsOf(String secret) {
+            return ClientCredentials.ofSecret(clientId, requireText(secret, "the client's secret"));
         }
 
         /** The scopes to ask for besides {@code openid}; by default {@code profile}. */

@@ -11,7 +11,12 @@ import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.PrivateKeyJWT;
 import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.id.ClientID;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -21,10 +26,15 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** How the application proves to the provider that it is the registered client. Immutable. */
+/** How the application proves to the provider that it is the registered client. Thread-safe. */
 public abstract sealed class ClientCredentials {
     static final int MIN_RSA_BITS = 2048;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientCredentials.class);
 
     private final ClientID id;
 
@@ -59,6 +69,27 @@ public abstract sealed class ClientCredentials {
         }
     }
 
+    /**
+     * Those that a file gives whenever they are used, so that a renewal needs no restart. While it gives none, the last ones count.
+     *
+     * @param parser throws {@link IllegalArgumentException} for a text that it cannot use
+     * @throws UncheckedIOException when the file cannot be read now
+     */
+    public static ClientCredentials inFile(Path file, Function<String, ClientCredentials> parser) {
+        try {
+            return new Renewable(file, parser, parser.apply(textOf(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the file " + file + " cannot be read", e);
+        }
+    }
+
+    private static String textOf(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) { // a pipe would block
+            throw new IOException("it is no regular file");
+        }
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
     final ClientID id() {
         return id;
     }
@@ -72,6 +103,43 @@ public abstract sealed class ClientCredentials {
 
     /** A proof for one request. */
     abstract ClientAuthentication authentication(URI tokenEndpoint);
+
+    private static final class Renewable extends ClientCredentials {
+        private final Path file;
+        private final Function<String, ClientCredentials> parser;
+        private ClientCredentials last; // guarded by this, as the next
+        private boolean hasWarned;
+
+        Renewable(Path file, Function<String, ClientCredentials> parser, ClientCredentials first) {
+            super(first.id().getValue());
+            this.file = file;
+            this.parser = parser;
+            this.last = first;
+        }
+
+        private synchronized ClientCredentials present() {
+            try {
+                last = parser.apply(textOf(file));
+                hasWarned = false;
+            } catch (IOException | IllegalArgumentException e) {
+                if (!hasWarned) {
+                    LOG.warn("{} cannot be used, so its former content counts: {}", file, e.getMessage());
+                }
+                hasWarned = true;
+            }
+            return last;
+        }
+
+        @Override
+        Optional<RSAKey> publicKey() {
+            return present().publicKey();
+        }
+
+        @Override
+        ClientAuthentication authentication(URI tokenEndpoint) {
+            return present().authentication(tokenEndpoint);
+        }
+    }
 
     private static final class SharedSecret extends ClientCredentials {
         private final Secret secret;

@@ -1,9 +1,7 @@
 package org.tallystick.application.internal.signin;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,20 +137,12 @@ public final class SignInOptions {
             throw values.wrong(CLIENT_KEY.key(), "give either this or application." + CLIENT_SECRET.key());
         }
         ifSet(CLIENT_KEY, text -> provider.clientKey(values.path(CLIENT_KEY.key())));
-        ifSet(CLIENT_SECRET, text -> provider.clientSecret(secret()));
+        ifSet(CLIENT_SECRET, text -> provider.clientSecretFile(values.path(CLIENT_SECRET.key())));
         ifSet(SCOPES, text -> provider.scopes(text.split("\\s+")));
         ifSet(LEVELS, text -> provider.levels(text.split("\\s+")));
         ifSet(MAX_AGE, text -> provider.maxAge(minutes(text)));
         return provider.claims(required(SUBJECT), required(NAME), required(GROUPS))
                 .build();
-    }
-
-    private String secret() {
-        try {
-            return Files.readString(values.path(CLIENT_SECRET.key())).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the file cannot be read", e);
-        }
     }
 
     private static Duration minutes(String text) {

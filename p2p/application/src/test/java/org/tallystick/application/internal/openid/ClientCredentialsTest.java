@@ -10,11 +10,15 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.auth.PrivateKeyJWT;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.signin.OpenIdProvider;
 
 class ClientCredentialsTest {
     private static final URI ENDPOINT = URI.create("https://login.example.org/token");
@@ -53,5 +57,19 @@ class ClientCredentialsTest {
                     .isThrownBy(() -> ClientCredentials.ofKey("town", unfit))
                     .withMessageContaining("openssl genpkey");
         }
+    }
+
+    @Test
+    void aRenewedKeyNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("client.pem"), pem("RSA", 2048));
+        OpenIdProvider provider =
+                OpenIdProvider.at(ENDPOINT, "town").clientKey(file).build();
+        String renewed = pem("RSA", 2048);
+        String expected = ClientCredentials.ofKey("town", renewed).publicKeys();
+
+        Files.writeString(file, renewed);
+        assertThat(provider.publicKeys()).isEqualTo(expected);
+        Files.writeString(file, "");
+        assertThat(provider.publicKeys()).isEqualTo(expected);
     }
 }
