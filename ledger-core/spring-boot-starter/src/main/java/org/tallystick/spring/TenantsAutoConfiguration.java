@@ -14,6 +14,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.tallystick.contract.Contract;
@@ -60,8 +61,9 @@ final class TenantsAutoConfiguration {
                 environment, Map.of(Setting.PROJECTION, Boolean.toString(!databases.isEmpty())));
     }
 
-    /** Depends on all databases through its settings, so Spring closes them after it. */
+    /** Depends on all databases through its settings, so Spring closes them after it. Never lazy: no other bean need ask for it. */
     @Bean
+    @Lazy(false)
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
     NodeHost nodeHost(

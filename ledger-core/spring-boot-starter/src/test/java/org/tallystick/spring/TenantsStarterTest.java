@@ -15,10 +15,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.tallystick.api.Ledger;
@@ -96,5 +98,16 @@ class TenantsStarterTest {
                 .withBean(BellEar.class)
                 .run(context ->
                         assertThat(context).getFailure().hasStackTraceContaining("remove @LedgerEventListener"));
+    }
+
+    /** Nothing need ask for the host, and without Micrometer nothing does. */
+    @Test
+    void theHostOpensAlsoIfAllBeansAreLazy() {
+        application()
+                .withClassLoader(new FilteredClassLoader(MeterRegistry.class))
+                .withInitializer(context ->
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+                .run(context -> assertThat(context.getBeanFactory().containsSingleton("nodeHost"))
+                        .isTrue());
     }
 }
