@@ -278,6 +278,11 @@ final class FoundingCommands {
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settings();
+            Path home = settings.path(Setting.DIRECTORY);
+            if (Stream.of(made, card)
+                    .anyMatch(file -> file != null && file.normalize().startsWith(home))) {
+                DirectoryOwner.require(settings);
+            }
             Identity identity = settings.identity();
             Signer key = made == null ? settings.account() : newKey(settings);
             if (exported != null) {

@@ -66,6 +66,18 @@ class DirectoryMistakesTest extends Terminal {
         assertThat(type("b", "verify").err()).contains("run this command as that user");
     }
 
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void rootMakesNoKeyThatTheNodeOfAnotherUserCannotRead() throws IOException {
+        ok("a", "init a");
+        giveAway(directory.resolve("a/node.p12"));
+
+        assertThat(type("a", "keys --new a/service.p12").err()).contains("run this command as that user");
+        assertThat(type("a", "keys --card a/card.json").err()).contains("run this command as that user");
+        assertThat(directory.resolve("a/service.p12")).doesNotExist();
+        ok("a", "keys --card card.json");
+    }
+
     private static void giveAway(Path path) throws IOException {
         Files.setAttribute(path, "unix:uid", 65_534);
     }
