@@ -252,7 +252,7 @@ class GatewayAccessTest extends GatewayFixture {
         gateway.publicScope("client").application(new WebApplication() {
             @Override
             public Map<String, URL> files() {
-                return Map.of("index.html", page);
+                return Map.of("index.html", page, "shop/index.html", page);
             }
 
             @Override
@@ -276,6 +276,10 @@ class GatewayAccessTest extends GatewayFixture {
         token = null;
         assertThat(outcome(post("/app/size", "{}"))).isEqualTo("401 NO_STATEMENT");
         assertThat(get("/app/").body()).isEqualTo("Hello");
+        assertThat(send(request("/app/shop/").header("sec-fetch-site", "cross-site"))
+                        .body())
+                .as("a link from another site")
+                .isEqualTo("Hello");
         assertThat(get("/app/public/status/3").body()).isEqualTo("a list");
         assertThat(get("/app/public/status/4").statusCode()).isEqualTo(404);
         String foreign = " HTTP/1.1\nHost: HOST\nOrigin: https://wallet.example\nConnection: close\n\n";

@@ -17,7 +17,7 @@ import org.tallystick.gateway.internal.routes.RelayRoutes;
 
 /** Decides which sites' pages may call the gateway (CORS) and which sites its pages may call, and tells browsers so. Immutable. */
 final class CorsPolicy {
-    private static final Pattern PAGE_PATHS = Pattern.compile("/|/index\\.html|/app/(.*\\.html)?");
+    private static final Pattern PAGE_PATHS = Pattern.compile("/|/index\\.html|/app/(.*\\.html|.*/)?");
     private static final Pattern HEADER_NAMES = Pattern.compile("[\\w, -]{1,1000}");
     /** How long a browser may remember the answer to a preflight. */
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofMinutes(10);
