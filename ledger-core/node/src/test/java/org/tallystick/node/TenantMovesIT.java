@@ -161,6 +161,22 @@ class TenantMovesIT {
     }
 
     @Test
+    void aTenantWhoseVolumeIsAwayIsNotCalledDestroyed(@TempDir Path volume) throws IOException {
+        found("away", one, them);
+        one.host.suspend("away");
+        Path mountPoint = one.directoryOf("away");
+        Files.move(mountPoint, volume.resolve("away"));
+        assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
+        Files.createDirectory(mountPoint);
+        assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
+
+        Files.createFile(mountPoint.resolve("lost"));
+        one.host.destroy("away");
+
+        assertThat(state(one, "away")).isEmpty();
+    }
+
+    @Test
     void aTransferThatBreaksOffLeavesTheTenantClosedUntilItIsFinished() throws IOException {
         found("cut", one, them);
         long before = one.write("cut");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.LedgerException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -142,6 +143,15 @@ public record TenantFiles(Path home) {
         if (Files.exists(votes)) {
             FileTrees.rename(votes, aside);
             FileTrees.delete(aside);
+        }
+    }
+
+    /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would outlive their removal. */
+    public void requirePresent(TenantRecord tenant) throws IOException {
+        Path directory = of(tenant.name());
+        if (Files.notExists(draftOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
+            throw new LedgerException(directory + " is absent or empty; mount its volume."
+                    + " If its files are gone for good, say so with an empty file named lost in that directory");
         }
     }
 
