@@ -2,32 +2,42 @@ package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.projection.SqlProjection;
 
-/** What one person can take of the workers. */
+/** What one person, or one tenant's application, can take of the workers and of a database that others use too. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KitSharesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int WORKERS = 64;
     private static final int WORKERS_FOR_A_PERSON = 16;
+    private static final int CONNECTIONS_FOR_LISTS = 4;
 
     record Linger() implements Operation.Read<String> {}
 
     record Greet() implements Operation.Read<String> {}
+
+    record ListSlowly() implements Operation.Read<List<String>> {}
 
     /** Keeps handlers until it is opened, and counts them. */
     private static final class Barrier {
@@ -41,6 +51,9 @@ class KitSharesTest {
     }
 
     private final Barrier inHandler = new Barrier();
+    private final Barrier inList = new Barrier();
+    private final AtomicInteger listsAskedFor = new AtomicInteger();
+    private final Queue<Connection> connections = new ConcurrentLinkedQueue<>();
     private final ExecutorService callers = Executors.newCachedThreadPool();
     private KitFixture fixture;
 
@@ -54,19 +67,52 @@ class KitSharesTest {
         protected void define(Definition counter) {
             counter.read(Linger.class, Access.staff("officer"), (read, request) -> inHandler.pass());
             counter.read(Greet.class, Access.staff("officer"), (read, request) -> "hello");
+            counter.read(ListSlowly.class, Access.ANYONE, (read, request) -> {
+                listsAskedFor.incrementAndGet();
+                return counter.kit().lists().select("select 1", row -> inList.pass());
+            });
         }
     }
 
     @BeforeAll
     void open(@TempDir Path directory) {
-        fixture = new KitFixture(directory, Counter::new, "town").open(mandate -> mandate);
+        fixture = new KitFixture(directory, Counter::new, "town")
+                .database(place -> SqlProjection.into(
+                                watched(SqlProjection.embedded(place).dataSource()))
+                        .tenant("town"))
+                .open(mandate -> mandate);
     }
 
     @AfterAll
     void close() {
         inHandler.opened.complete("");
+        inList.opened.complete("");
         callers.shutdownNow();
         fixture.close();
+    }
+
+    private DataSource watched(DataSource database) {
+        Class<?>[] types = {DataSource.class};
+        return (DataSource) Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
+            Object result = method.invoke(database, arguments);
+            if (result instanceof Connection connection) {
+                connections.add(connection);
+            }
+            return result;
+        });
+    }
+
+    private boolean hasNoConnection() {
+        try {
+            for (Connection connection : connections) {
+                if (!connection.isClosed()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Test
@@ -89,5 +135,25 @@ class KitSharesTest {
         for (Future<String> call : flood) {
             assertThat(call.get()).isEqualTo("done");
         }
+    }
+
+    @Test
+    void listsTakeFewConnectionsAndAnIdleApplicationKeepsNone() throws Exception {
+        ApplicationClient stranger = fixture.stranger(0);
+        List<Future<List<String>>> lists = new ArrayList<>();
+        for (int list = 0; list < WORKERS_FOR_A_PERSON; list++) {
+            lists.add(callers.submit(() -> stranger.call(new ListSlowly())));
+        }
+        KitFixture.await(
+                "the lists",
+                () -> listsAskedFor.get() >= lists.size() && inList.arrived.get() >= CONNECTIONS_FOR_LISTS);
+
+        int atOnce = inList.arrived.get();
+        inList.opened.complete("row");
+        for (Future<List<String>> list : lists) {
+            assertThat(list.get()).containsExactly("row");
+        }
+        KitFixture.await("the last connection to close", this::hasNoConnection);
+        assertThat(atOnce).isEqualTo(CONNECTIONS_FOR_LISTS);
     }
 }

@@ -103,13 +103,16 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 addChore("carry out orders", PAUSE, new OrderRunner(kit, kit.ordersOf(kit.organisation()))::turn);
         new BuiltInOperations(kit, blueprint, runner::wake).register();
         blueprint.seal();
-        addChore("follow erasures", PAUSE, this::tidy);
+        chores.add(new Chore("follow erasures", PAUSE, () -> {
+            kit.lists().database().closeIdle(); // whatever the node's health
+            return kit.ledger().health().isRunning() && tidy();
+        }));
         kit.indexes()
                 .forEach(index -> addChore("index dossiers", PAUSE, () -> {
                             long wanted = kit.link()
                                     .counters(index.terms().organisation())
                                     .changes();
-                            return index.advance(wanted) < wanted;
+                            return !index.hasReached(wanted) && index.advance(wanted) < wanted;
                         })
                         .wake());
         for (Blueprint.Repeated repeated : blueprint.tasks()) {

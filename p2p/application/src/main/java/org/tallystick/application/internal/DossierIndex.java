@@ -42,6 +42,7 @@ final class DossierIndex {
     private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
     private volatile boolean hasTables;
     private volatile long behind;
+    private volatile long lastReached = -1; // below 0 until the first look, and after a failure
 
     DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, TermTable table) {
         this.link = link;
@@ -58,6 +59,11 @@ final class DossierIndex {
     /** How many changes were left at the last look. */
     long behind() {
         return behind;
+    }
+
+    /** Whether the last look found the cursor at a change. It asks no database; a request always does, and so notices a restore. */
+    boolean hasReached(long change) {
+        return lastReached == change;
     }
 
     /** Returns once all changes that the node has now are indexed, with the number of the last. */
@@ -82,6 +88,7 @@ final class DossierIndex {
             Cursor cursor = trustedCursor();
             long reached = cursor.change() >= wanted ? cursor.change() : indexBatch(cursor);
             behind = Math.max(0, wanted - reached);
+            lastReached = reached;
             return reached;
         } catch (SQLException e) {
             throw lost(e);
@@ -203,6 +210,7 @@ final class DossierIndex {
 
     private LedgerBusyException lost(SQLException fault) {
         hasTables = false; // they may have been dropped
+        lastReached = -1;
         return SqlConnections.busy(fault);
     }
 }

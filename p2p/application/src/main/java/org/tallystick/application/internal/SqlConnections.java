@@ -10,6 +10,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Lists;
@@ -17,9 +19,13 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Runs SQL in transactions, and keeps a few idle connections. Safe for use by several threads. */
+/**
+ * Runs SQL in transactions. The database, or its pool, also serves the projection, the host and other tenants. So lists take turns on
+ * a few connections, and idle ones are kept only until {@link #closeIdle}. Safe for use by several threads.
+ */
 final class SqlConnections implements AutoCloseable {
     private static final int MAX_IDLE = 4;
+    private static final int MAX_LISTS = 4;
     private static final int QUERY_TIMEOUT_SECONDS = 30;
 
     /** What one transaction does. */
@@ -30,6 +36,7 @@ final class SqlConnections implements AutoCloseable {
 
     private final DataSource source;
     private final Object definitions = new Object();
+    private final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
     private final Deque<Connection> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
@@ -45,6 +52,27 @@ final class SqlConnections implements AutoCloseable {
     /** Rolls the work back, so it changes nothing whatever its SQL says. */
     <T> T read(Work<T> work) throws SQLException {
         return run(work, false);
+    }
+
+    /**
+     * As {@link #read}, for SQL that may be slow. It waits for its turn, while the index of dossiers does not.
+     *
+     * @throws LedgerBusyException if no turn comes in the time of one query
+     */
+    <T> T list(Work<T> work) throws SQLException {
+        try {
+            if (!lists.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new LedgerBusyException("too many lists are being read");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerBusyException("the application is closing");
+        }
+        try {
+            return read(work);
+        } finally {
+            lists.release();
+        }
     }
 
     private <T> T run(Work<T> work, boolean commit) throws SQLException {
@@ -103,6 +131,8 @@ final class SqlConnections implements AutoCloseable {
                 while (row.next()) {
                     rows.add(mapper.map(row));
                 }
+            } finally {
+                statement.setQueryTimeout(0); // H2 keeps it for the connection, which may be the host's next
             }
             if (rows.size() > Lists.MAX_ROWS) {
                 throw new IllegalStateException("a list has at most " + Lists.MAX_ROWS + " rows; page through it");
@@ -155,10 +185,21 @@ final class SqlConnections implements AutoCloseable {
         return new LedgerBusyException("the database does not answer (SQL state " + fault.getSQLState() + ")");
     }
 
+    /** Gives the idle connections back. */
+    void closeIdle() {
+        List<Connection> unused;
+        synchronized (this) {
+            unused = List.copyOf(idle);
+            idle.clear();
+        }
+        unused.forEach(SqlConnections::drop);
+    }
+
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        idle.forEach(SqlConnections::drop);
-        idle.clear();
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        closeIdle();
     }
 }

@@ -59,7 +59,7 @@ record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections datab
         awaitHeight(link.ledger().head().height());
         makeIndexes();
         try {
-            return database.read(connection -> SqlConnections.select(connection, sql, mapper, arguments));
+            return database.list(connection -> SqlConnections.select(connection, sql, mapper, arguments));
         } catch (SQLException e) {
             if (AUTHORS_FAULTS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 LOG.warn("a query is wrong: {}", SafeText.line(e.getMessage())); // it has only what the ledger has
