@@ -168,6 +168,7 @@ class TenantMovesIT {
         Files.move(mountPoint, volume.resolve("away"));
         assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
         Files.createDirectory(mountPoint);
+        assertThatThrownBy(() -> one.host.resume("away")); // an attempt to open it must leave no file there
         assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
 
         Files.createFile(mountPoint.resolve("lost"));

@@ -2,6 +2,7 @@ package org.tallystick.node.internal.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,21 @@ class TenantFilesTest {
         Files.createDirectories(home.resolve("tenants"));
         otherVolume = Files.createDirectory(home.resolve("volume"));
         Files.writeString(otherVolume.resolve("blocks"), "kept");
+    }
+
+    @Test
+    void aTenantIsPresentOnlyWithAFileOrADraft() throws IOException {
+        assertThatThrownBy(() -> files.requirePresent(DELFT)).hasMessageContaining("mount its volume");
+        Path mountPoint = Files.createDirectory(files.of("delft"));
+        assertThatThrownBy(() -> files.requirePresent(DELFT)).hasMessageContaining("mount its volume");
+
+        Files.createDirectory(home.resolve("drafts"));
+        files.newDraft(DELFT);
+        files.requirePresent(DELFT);
+
+        files.discardDraft(DELFT);
+        Files.createFile(mountPoint.resolve("lost"));
+        files.requirePresent(DELFT);
     }
 
     @Test
