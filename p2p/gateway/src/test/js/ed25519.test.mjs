@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { createPrivateKey, createPublicKey, randomBytes, randomInt, sign, verify } from 'node:crypto';
+import { createHash, createPrivateKey, createPublicKey, randomBytes, randomInt, sign, verify } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import test from 'node:test';
-import { publicKeyOfSeed, signWithSeed, verifySignature } from '#gateway/js/client/ed25519.js';
+import { GROUP_ORDER, publicKeyOfSeed, signWithSeed, verifySignature } from '#gateway/js/client/ed25519.js';
 import { isSignedBy } from '#gateway/js/client/keys.js';
 import { Key, fromHex, toHex } from '#gateway/tallystick.js';
 
@@ -80,7 +80,24 @@ test('JSON holds no secret of a portable key', async () => {
 
 test('a key of small order verifies nothing', async () => {
   const identity = `01${'00'.repeat(31)}`;
-  assert.equal(await verifySignature(fromHex(identity), fromHex(identity + '00'.repeat(32)), MESSAGE), false);
+  const signature = fromHex(identity + '00'.repeat(32));
+  assert.equal(await verifySignature(fromHex(identity), signature, MESSAGE), false);
+  assert.equal(await isSignedBy(`ed25519:${identity}`, signature, MESSAGE), false);
+});
+
+test('a validator cannot spoil proofs by a vote that the ledger accepts and Web Crypto does not', async () => {
+  const base = `58${'66'.repeat(31)}`; // as a public key, its secret is 1
+  const ofOrderTwo = `ec${'ff'.repeat(30)}7f`;
+  const challenge = createHash('sha512')
+    .update(fromHex(ofOrderTwo + base))
+    .update(MESSAGE)
+    .digest()
+    .reverse();
+  const response = BigInt(`0x${toHex(challenge)}`) % GROUP_ORDER;
+  const signature = fromHex(ofOrderTwo + toHex(fromHex(response.toString(16).padStart(64, '0')).reverse()));
+  assert.equal(await verifySignature(fromHex(base), signature, MESSAGE), true);
+  assert.equal(await isSignedBy(`ed25519:${base}`, signature, MESSAGE), true);
+  assert.equal(await isSignedBy(`ed25519:${base}`, signature, [MESSAGE, 0]), false);
 });
 
 test('the vectors of Wycheproof', NEEDS_VECTORS, async () => {
@@ -95,7 +112,9 @@ test('the vectors of Wycheproof', NEEDS_VECTORS, async () => {
 test('of the twelve disputed cases, the same are valid as on the ledger', NEEDS_VECTORS, async () => {
   const valid = [];
   for (const [index, { pub_key, signature, message }] of published('speccheck_cases.json').entries()) {
-    if (await verifySignature(fromHex(pub_key), fromHex(signature), fromHex(message))) {
+    const isValid = await verifySignature(fromHex(pub_key), fromHex(signature), fromHex(message));
+    assert.equal(await isSignedBy(`ed25519:${pub_key}`, fromHex(signature), message), isValid, `case ${index}`);
+    if (isValid) {
       valid.push(index);
     }
   }

@@ -1,4 +1,4 @@
-// Ed25519 (RFC 8032) on BigInt, for browsers whose Web Crypto lacks it. Web Crypto still computes SHA-512.
+// Ed25519 (RFC 8032) on BigInt, for browsers whose Web Crypto lacks it, and for signatures that it rejects.
 // Verification follows the ledger's rule in docs/reference/crypto.md. Signing does the same steps for every secret,
 // but BigInt takes no constant time, so keys.js uses this only where there is no choice.
 // The arithmetic of the curve is exported for the group of secret ballots.
@@ -88,6 +88,15 @@ function hasSmallOrder(point) {
   return multiple.x === 0n && multiple.y === multiple.z;
 }
 
+/**
+ * @param {Uint8Array} publicKey
+ * @returns {Point | undefined} undefined for a key under which the ledger accepts no signature
+ */
+export function decodeSigner(publicKey) {
+  const point = publicKey.length === SIZE ? decodePoint(publicKey) : undefined;
+  return point && !hasSmallOrder(point) ? point : undefined;
+}
+
 /** @param {Uint8Array} littleEndian */
 function toNumber(littleEndian) {
   return BigInt(`0x${toHex(Uint8Array.from(littleEndian).reverse())}`);
@@ -175,13 +184,13 @@ export async function signWithSeed(seed, message) {
  * @returns {Promise<boolean>}
  */
 export async function verifySignature(publicKey, signature, message) {
-  if (publicKey.length !== SIZE || signature.length !== 2 * SIZE) {
+  if (signature.length !== 2 * SIZE) {
     return false;
   }
   const encodedCommitment = signature.subarray(0, SIZE);
-  const [signer, commitment] = [decodePoint(publicKey), decodePoint(encodedCommitment)];
+  const [signer, commitment] = [decodeSigner(publicKey), decodePoint(encodedCommitment)];
   const response = toNumber(signature.subarray(SIZE));
-  if (!signer || !commitment || response >= GROUP_ORDER || hasSmallOrder(signer)) {
+  if (!signer || !commitment || response >= GROUP_ORDER) {
     return false;
   }
   const challenge = await hashToScalar(encodedCommitment, publicKey, message);

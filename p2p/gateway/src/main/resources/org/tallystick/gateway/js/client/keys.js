@@ -1,7 +1,7 @@
 // Ed25519 keys, their place in a browser's database, and the ids of accounts.
 // Web Crypto holds a key where it can. Elsewhere a key is portable: its secret is bytes, with which ed25519.js signs.
 import { ED25519, KEY_PREFIX, fromHex, join, sha256, sizedText, tag, toHex } from './bytes.js';
-import { publicKeyOfSeed, signWithSeed, verifySignature } from './ed25519.js';
+import { decodeSigner, publicKeyOfSeed, signWithSeed, verifySignature } from './ed25519.js';
 import { LedgerError, check } from './errors.js';
 import { bindMethods } from './objects.js';
 
@@ -256,21 +256,20 @@ function publicBytesOf(publicKey) {
 }
 
 /**
+ * Judges as the ledger does. Web Crypto is faster, but has another rule: it takes keys of small order, and rejects crafted
+ * signatures that the ledger accepts. With such votes one validator could spoil every proof.
  * @param {string} publicKey as `ed25519:HEX`
  * @param {Uint8Array} signature
  * @param {BytePart} message
  * @returns {Promise<boolean>}
  */
 export async function isSignedBy(publicKey, signature, message) {
-  try {
-    const verifier = await crypto.subtle.importKey('raw', publicBytesOf(publicKey), ALGORITHM, false, ['verify']);
-    return await crypto.subtle.verify(ALGORITHM, verifier, join(signature), join(message));
-  } catch (error) {
-    if (/** @type {Error} */ (error).name !== 'NotSupportedError') {
-      throw error;
-    }
-    return verifySignature(publicBytesOf(publicKey), signature, join(message));
-  }
+  const [key, signed] = [publicBytesOf(publicKey), join(message)];
+  const passesNatively = await crypto.subtle
+    .importKey('raw', key, ALGORITHM, false, ['verify'])
+    .then((verifier) => crypto.subtle.verify(ALGORITHM, verifier, join(signature), signed))
+    .catch(() => false); // it lacks Ed25519, or refuses the key
+  return passesNatively ? decodeSigner(key) !== undefined : verifySignature(key, signature, signed);
 }
 
 /**
