@@ -96,7 +96,7 @@ class WordsPageIT extends InBrowser {
         }
 
         @Override
-        public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+        public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
             return CompletableFuture.completedFuture(
                     Bytes.utf8("[{\"account\": \"" + SHOP + "\", \"name\": \"Foundation\"}]"));
         }

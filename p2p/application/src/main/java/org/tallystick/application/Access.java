@@ -15,12 +15,14 @@ public final class Access {
 
     private final int perMinute;
     private final int perCaller;
+    private final int atOnce;
 
     private Access(BiPredicate<Kit, AccountId> rule, int perMinute) {
-        this(rule, perMinute, 0);
+        this(rule, perMinute, 0, 0);
     }
 
-    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller) {
+    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller, int atOnce) {
+        this.atOnce = atOnce;
         this.perCaller = perCaller;
         this.rule = rule;
         this.perMinute = perMinute;
@@ -28,7 +30,7 @@ public final class Access {
 
     /**
      * Every key, also one that was made a moment ago. So the operation has a rate limit, beyond which callers are told to try
-     * again. One key gets a tenth of it.
+     * again. One key gets a tenth of it, and one address half.
      *
      * @param perMinute calls of all keys together, from 10
      */
@@ -72,7 +74,10 @@ public final class Access {
     /** The callers of both. Those that a rule accepts do not count towards a rate limit. */
     public Access or(Access other) {
         return new Access(
-                rule.or(other.rule), Math.max(perMinute, other.perMinute), Math.max(perCaller, other.perCaller));
+                rule.or(other.rule),
+                Math.max(perMinute, other.perMinute),
+                Math.max(perCaller, other.perCaller),
+                Math.max(atOnce, other.atOnce));
     }
 
     /**
@@ -84,7 +89,25 @@ public final class Access {
         if (calls < 1) {
             throw new IllegalArgumentException("a key needs at least 1 call a minute, not " + calls);
         }
-        return new Access(rule, perMinute, calls);
+        return new Access(rule, perMinute, calls, atOnce);
+    }
+
+    /**
+     * The same, and only some calls of the operation run at once, of which one address gets half. Further callers are told to try
+     * again. For a handler that waits for another system.
+     *
+     * @param calls from 2
+     */
+    public Access atOnce(int calls) {
+        if (calls < 2) {
+            throw new IllegalArgumentException("callers need at least 2 places to share, not " + calls);
+        }
+        return new Access(rule, perMinute, perCaller, calls);
+    }
+
+    /** The calls that may run at once; 0 if only the workers bound them. */
+    public int atOnce() {
+        return atOnce;
     }
 
     /** The calls a minute of one key that a rule accepts; 0 without a limit. */

@@ -139,10 +139,10 @@ class KitSharesTest {
 
     @Test
     void listsTakeFewConnectionsAndAnIdleApplicationKeepsNone() throws Exception {
-        ApplicationClient stranger = fixture.stranger(0);
+        ApplicationClient reader = fixture.staff(0, "Bram", "officer");
         List<Future<List<String>>> lists = new ArrayList<>();
         for (int list = 0; list < WORKERS_FOR_A_PERSON; list++) {
-            lists.add(callers.submit(() -> stranger.call(new ListSlowly())));
+            lists.add(callers.submit(() -> reader.call(new ListSlowly())));
         }
         KitFixture.await(
                 "the lists",

@@ -3,6 +3,7 @@ package org.tallystick.gateway;
 import java.net.URL;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,24 @@ public interface WebApplication {
      * @param caller has signed in and may use the scope {@code client}; the application decides what else it may do
      * @param json the unchecked body, at most 4 MiB
      */
-    CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json);
+    CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json);
+
+    /**
+     * Who calls an operation. Anyone can make more keys, so divide what strangers share by {@code origin}, as the gateway does.
+     *
+     * @param account has signed in
+     * @param origin the names of its groups from the widest on, and last its own; at least one. They stand for networks and an
+     *     address, or for an organisation and an account. An address is personal data: do not keep it, and do not log it
+     */
+    record SignedInCaller(AccountId account, List<String> origin) {
+        /** Copies the names, and rejects a list without any. */
+        public SignedInCaller {
+            origin = List.copyOf(origin);
+            if (origin.isEmpty()) {
+                throw new IllegalArgumentException("an origin has at least one name");
+            }
+        }
+    }
 
     /**
      * Answers {@code GET /app/public/PATH}, which every client and every site may ask without signing in. Called on several threads;

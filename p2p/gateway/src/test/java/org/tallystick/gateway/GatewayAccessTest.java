@@ -256,9 +256,9 @@ class GatewayAccessTest extends GatewayFixture {
             }
 
             @Override
-            public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+            public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
                 return operation.equals("size")
-                        ? CompletableFuture.completedFuture(Bytes.utf8(caller + " " + json.size()))
+                        ? CompletableFuture.completedFuture(Bytes.utf8(caller.account() + " " + json.size()))
                         : CompletableFuture.failedFuture(new WebApplication.OperationRejectedException("NoSuchThing"));
             }
 

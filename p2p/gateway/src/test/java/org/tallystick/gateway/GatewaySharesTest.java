@@ -418,7 +418,7 @@ class GatewaySharesTest extends GatewayFixture {
                     }
 
                     @Override
-                    public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+                    public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
                         return operation.equals("slow") ? finished : CompletableFuture.completedFuture(Bytes.EMPTY);
                     }
                 });

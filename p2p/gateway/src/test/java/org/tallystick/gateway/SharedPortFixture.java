@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.Town;
@@ -164,7 +163,7 @@ abstract class SharedPortFixture {
         }
 
         @Override
-        public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+        public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
             if (operation.equals("echo")) {
                 return CompletableFuture.completedFuture(json);
             }

@@ -30,7 +30,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.internal.runtime.SystemRuntime;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
@@ -165,11 +164,12 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     @Override
-    public CompletableFuture<Bytes> call(String name, AccountId caller, Bytes json) {
+    public CompletableFuture<Bytes> call(String name, SignedInCaller caller, Bytes json) {
         Registered operation = blueprint.operation(name).orElseThrow(() -> Operation.refusal("NotFound"));
         try {
             return CompletableFuture.supplyAsync(
-                            () -> dispatcher.answer(operation, caller, json), task -> lanes.execute(caller, task))
+                            () -> dispatcher.answer(operation, caller, json),
+                            task -> lanes.execute(caller.account(), task))
                     .thenCompose(Function.identity());
         } catch (RejectedExecutionException e) {
             throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");

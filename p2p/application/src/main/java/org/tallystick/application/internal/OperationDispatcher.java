@@ -33,6 +33,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
+import org.tallystick.gateway.WebApplication.SignedInCaller;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -41,7 +42,8 @@ import org.tallystick.model.LedgerException;
 /** Takes a request through its checks to its handler, and into the journal. Safe for use by several threads; blocks. */
 final class OperationDispatcher {
     /** The caller, and the person behind its key if there is one. The name is read only when a handler asks. */
-    private record Caller(RunningKit kit, AccountId caller, Optional<Hash> person) implements Request {
+    private record Caller(RunningKit kit, AccountId caller, List<String> origin, Optional<Hash> person)
+            implements Request {
         @Override
         public Optional<Staff> staff() {
             return person.map(known -> kit.staff(kit.organisation(), known));
@@ -69,6 +71,7 @@ final class OperationDispatcher {
     private final ReadingJournal readings;
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
+    private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
 
     OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars) {
         this.kit = kit;
@@ -81,20 +84,34 @@ final class OperationDispatcher {
     }
 
     /** The future is complete, unless this is a long poll or repeats a write that still runs. Throws what the gateway can send as it is. */
-    CompletableFuture<Bytes> answer(Registered operation, AccountId account, Bytes json) {
+    CompletableFuture<Bytes> answer(Registered operation, SignedInCaller from, Bytes json) {
         if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
             throw new LedgerBusyException("the node is not in step with the others");
         }
         try {
-            Caller caller = new Caller(kit, account, kit.personOf(account));
-            Supplier<CompletableFuture<Bytes>> work =
-                    () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
+            AccountId account = from.account();
+            Caller caller = new Caller(kit, account, from.origin(), kit.personOf(account));
+            Supplier<CompletableFuture<Bytes>> work = () -> inPlace(operation, caller, json);
             return caller.isStaff()
                     ? persons.serve(caller.person().orElseThrow(), work)
-                    : guests.serve(() -> isAdmitted(account), () -> regulars.test(account), work);
+                    : guests.serve(from.origin(), () -> isAdmitted(account), () -> regulars.test(account), work);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }
+    }
+
+    private CompletableFuture<Bytes> inPlace(Registered operation, Caller caller, Bytes json) {
+        Supplier<CompletableFuture<Bytes>> work =
+                () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
+        int atOnce = operation.access().atOnce();
+        if (atOnce == 0) {
+            return work.get();
+        }
+        OriginShares ofOperation = places.computeIfAbsent(operation.name(), name -> new OriginShares(atOnce));
+        if (!ofOperation.tryTake(caller.origin())) {
+            throw new LedgerBusyException("too many calls of this operation are under way");
+        }
+        return ofOperation.freeAfter(caller.origin(), work);
     }
 
     private boolean isAdmitted(AccountId account) {
@@ -120,11 +137,11 @@ final class OperationDispatcher {
         if (!guarded(operation, caller, () -> access.accepts(kit, caller.caller()))) {
             Operation.require(access.perMinute() > 0, "NotAllowed");
             limits.computeIfAbsent(operation.name(), name -> new RateLimit(access.perMinute()))
-                    .admit(caller.caller(), kit.now());
+                    .admit(caller.caller(), caller.origin(), kit.now());
         } else if (access.perCaller() > 0) {
             limitsOfKnown
                     .computeIfAbsent(operation.name(), name -> new RateLimit(MAX_OF_KNOWN, access.perCaller()))
-                    .admit(caller.caller(), kit.now());
+                    .admit(caller.caller(), caller.origin(), kit.now());
         }
     }
 

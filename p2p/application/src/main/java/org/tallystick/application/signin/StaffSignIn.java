@@ -50,6 +50,10 @@ public final class StaffSignIn {
     public static final int MAX_ROLES = 8;
 
     private static final int DEVICE_WRITES_A_MINUTE = 10;
+
+    /** A made-up code holds a place until the provider has refused it, so no address may have them all. */
+    private static final int SIGN_INS_AT_ONCE = 16;
+
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(1);
     private static final Duration MAX_LIFETIME = Duration.ofHours(24);
     private static final Duration REMOVAL_INTERVAL = Duration.ofHours(1);
@@ -228,7 +232,7 @@ public final class StaffSignIn {
         Access staff = Access.staff(roles.all().toArray(String[]::new));
         Access supervisors = supervisor.map(Access::staff).orElse(staff);
         application.read(BeginSignIn.class, everyKey, desk::begin);
-        application.write(FinishSignIn.class, everyKey, desk::finish);
+        application.write(FinishSignIn.class, everyKey.atOnce(SIGN_INS_AT_ONCE), desk::finish);
         application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
         application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::shutOut : desk::shutOutColleague);
         application.act(LetBackIn.class, supervisors, desk::letBackIn);

@@ -3,19 +3,24 @@ package org.tallystick.application.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 
 class GuestRoomTest {
+    private static final List<String> ORIGIN = List.of("address");
+
     private final GuestRoom room = new GuestRoom(1, 1);
 
     private String asGuest(Supplier<String> work) {
-        return room.serve(() -> false, () -> false, work);
+        return room.serve(ORIGIN, () -> false, () -> false, work);
     }
 
     private String asRegular(Supplier<String> work) {
-        return room.serve(() -> false, () -> true, work);
+        return room.serve(ORIGIN, () -> false, () -> true, work);
     }
 
     @Test
@@ -27,7 +32,7 @@ class GuestRoomTest {
 
     @Test
     void aFullRoomServesAnAdmittedAccount() {
-        assertThat(asGuest(() -> room.serve(() -> true, () -> false, () -> "till")))
+        assertThat(asGuest(() -> room.serve(ORIGIN, () -> true, () -> false, () -> "till")))
                 .isEqualTo("till");
     }
 
@@ -35,5 +40,21 @@ class GuestRoomTest {
     void aFullRoomRefusesAGuestAndAFaultFreesItsSeat() {
         assertThatThrownBy(() -> asGuest(() -> asGuest(() -> "second"))).isInstanceOf(LedgerBusyException.class);
         assertThat(asGuest(() -> "later")).isEqualTo("later");
+    }
+
+    @Test
+    void oneAddressLeavesSeatsOfBothSortsToOthers() {
+        GuestRoom larger = new GuestRoom(2, 2);
+        BiFunction<String, Supplier<String>, String> regular =
+                (address, work) -> larger.serve(List.of(address), () -> false, () -> true, work);
+        UnaryOperator<Supplier<String>> afterTwoOfMallory =
+                work -> () -> regular.apply("mallory", () -> regular.apply("mallory", work));
+
+        assertThatThrownBy(afterTwoOfMallory.apply(() -> regular.apply("mallory", () -> "third"))::get)
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(afterTwoOfMallory
+                        .apply(() -> regular.apply("anna", () -> regular.apply("bram", () -> "both")))
+                        .get())
+                .isEqualTo("both");
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.application.internal;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
@@ -13,7 +14,11 @@ class RateLimitTest {
     private final RateLimit limit = new RateLimit(20);
 
     private void admit(int key, Instant at) {
-        limit.admit(new AccountId(Hash.ofWords(key, 0, 0, 0)), at);
+        admit(key, "address " + key, at);
+    }
+
+    private void admit(int key, String address, Instant at) {
+        limit.admit(new AccountId(Hash.ofWords(key, 0, 0, 0)), List.of(address), at);
     }
 
     @Test
@@ -26,5 +31,13 @@ class RateLimitTest {
         assertThatThrownBy(() -> admit(19, Instant.EPOCH)).isInstanceOf(LedgerBusyException.class);
 
         admit(0, Instant.EPOCH.plusSeconds(60));
+    }
+
+    @Test
+    void oneAddressGetsHalfHoweverManyKeysItHas() {
+        IntStream.range(0, 10).forEach(key -> admit(key, "mallory", Instant.EPOCH));
+
+        assertThatThrownBy(() -> admit(10, "mallory", Instant.EPOCH)).isInstanceOf(LedgerBusyException.class);
+        admit(10, "anna", Instant.EPOCH);
     }
 }

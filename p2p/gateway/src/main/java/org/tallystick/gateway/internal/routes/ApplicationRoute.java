@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.WebApplication.SignedInCaller;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.MediaTypes;
@@ -93,7 +94,9 @@ public final class ApplicationRoute {
 
     private CompletableFuture<Bytes> handOver(AuthorizedRequest request) {
         String operation = request.parameters().get("operation");
-        return application.call(operation, request.reader().orElseThrow(), Bytes.wrap(request.takeBody()));
+        SignedInCaller caller = new SignedInCaller(
+                request.reader().orElseThrow(), request.payer().path());
+        return application.call(operation, caller, Bytes.wrap(request.takeBody()));
     }
 
     private synchronized Object reserve(GatewayPayer payer, long bytes) {

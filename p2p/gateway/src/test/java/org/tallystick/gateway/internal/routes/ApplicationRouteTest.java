@@ -16,7 +16,6 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.Town;
 
@@ -37,7 +36,7 @@ class ApplicationRouteTest {
         }
 
         @Override
-        public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+        public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
             if (operation.equals("fail")) {
                 throw new IllegalArgumentException("made for the test");
             }

@@ -8,6 +8,7 @@ import { SIGN_IN_PAGE, journey, updateJourney } from './tab.js';
 
 /** @import { Problem } from '../errors.js' */
 
+const BUSY_REASONS = ['BUSY', 'ProviderBusy'];
 const BUSY_TRIES = 10;
 const BUSY_PAUSE_MILLIS = 1_000;
 
@@ -22,7 +23,7 @@ async function patiently(request) {
     try {
       return await request();
     } catch (error) {
-      if (/** @type {Problem} */ (error).reason !== 'ProviderBusy' || tries === BUSY_TRIES) {
+      if (!BUSY_REASONS.includes(/** @type {Problem} */ (error).reason ?? '') || tries === BUSY_TRIES) {
         throw error;
       }
     }
