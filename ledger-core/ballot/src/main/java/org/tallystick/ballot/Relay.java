@@ -16,15 +16,20 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.LedgerState;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.RevertedException;
 import org.tallystick.ballot.internal.relay.BallotIntake;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.AllPolls;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -80,7 +85,8 @@ public final class Relay implements LedgerService {
     /**
      * Makes a relay, without starting it.
      *
-     * @param account submits the ballots; it needs no role, and its organisation's quota pays. Asked once, at the start
+     * @param account submits the ballots; it needs no role, and its organisation's quota pays, for the polls of other
+     *     organisations until half is used. Asked once, at the start
      * @param others the gateways of up to 15 other relays, as {@code https://HOST[:PORT][/PREFIX]}, which a page tries next
      * @throws IllegalArgumentException for another form of address, or more of them
      */
@@ -116,10 +122,16 @@ public final class Relay implements LedgerService {
         BallotIntake intake = new BallotIntake(
                 ledger.state()::queryHere,
                 ledger::now,
+                () -> quotasOf(sender.id(), ledger.state()),
                 threads.serial("proofs"),
                 MAX_UNDER_WAY,
                 cast -> sender.call(cast).thenApply(Relay::revertIn));
         started = Optional.of(new Started(ledger, threads, intake));
+    }
+
+    private static List<QuotaUse> quotasOf(AccountId account, LedgerState state) {
+        boolean hasMembers = state.schemas().containsKey(MembersContract.ID.name());
+        return hasMembers ? state.queryHere(new QuotaOf(account)) : List.of();
     }
 
     private static Optional<Reason> revertIn(CallResult<?> result) {

@@ -13,12 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
@@ -59,6 +61,7 @@ public final class BallotIntake {
 
     private final PollQueries ledger;
     private final InstantSource clock;
+    private final Supplier<List<QuotaUse>> quotas;
     private final Executor proofThread;
     private final int maxUnderWay;
     private final Function<Cast, CompletableFuture<Optional<Reason>>> submit;
@@ -71,7 +74,7 @@ public final class BallotIntake {
     private boolean closed;
 
     /** What never changes about a poll once its election is fixed. */
-    private record Rules(BallotBox box, int ballotSize, Instant opens) {}
+    private record Rules(BallotBox box, int ballotSize, Instant opens, String organiser) {}
 
     private record Waiting(Bytes ballot, CompletableFuture<Verdict> verdict) {}
 
@@ -83,17 +86,20 @@ public final class BallotIntake {
     }
 
     /**
+     * @param quotas those that pay for ballots, with their use; none on a ledger without organisations
      * @param maxUnderWay the most ballots that wait for their proofs or for the ledger
      * @param submit completes when the call is final, with the reason if it has reverted; fails if that is not known
      */
     public BallotIntake(
             PollQueries ledger,
             InstantSource clock,
+            Supplier<List<QuotaUse>> quotas,
             Executor proofThread,
             int maxUnderWay,
             Function<Cast, CompletableFuture<Optional<Reason>>> submit) {
         this.ledger = ledger;
         this.clock = clock;
+        this.quotas = quotas;
         this.proofThread = proofThread;
         this.maxUnderWay = maxUnderWay;
         this.submit = submit;
@@ -108,7 +114,7 @@ public final class BallotIntake {
         Rules rules = rulesOf(poll);
         return verdictBeforeProofs(head, rules, ballot)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> enqueue(new Cast(poll, ballot), rules.box()));
+                .orElseGet(() -> enqueue(new Cast(poll, ballot), rules));
     }
 
     private Rules rulesOf(String poll) {
@@ -123,7 +129,8 @@ public final class BallotIntake {
         Rules rules = new Rules(
                 new BallotBox(Group.unmetered(), election),
                 Election.ballotSize(election.questions()),
-                overview.terms().opens());
+                overview.terms().opens(),
+                overview.terms().organiser());
         synchronized (this) {
             rulesByPoll.put(poll, rules);
             trim(rulesByPoll, MAX_POLLS);
@@ -156,7 +163,7 @@ public final class BallotIntake {
                 .map(fault -> fault == PollFault.SIGNATURE ? Verdict.FALSE_SIGNATURE : Verdict.MALFORMED);
     }
 
-    private CompletableFuture<Verdict> enqueue(Cast cast, BallotBox box) {
+    private CompletableFuture<Verdict> enqueue(Cast cast, Rules rules) {
         VoterId voter = new VoterId(cast.poll(), Election.credential(cast.ballot()));
         Waiting waiting = new Waiting(cast.ballot(), new CompletableFuture<>());
         Instant now = clock.instant();
@@ -171,7 +178,7 @@ public final class BallotIntake {
             }
             underWay.put(voter, waiting);
         }
-        CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, box, waiting), proofThread)
+        CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, rules, waiting), proofThread)
                 .thenCompose(verdict -> verdict)
                 .exceptionally(failure -> verdictAfterFailure(cast.poll(), failure))
                 .whenComplete((verdict, fault) -> finish(voter, waiting, fault == null ? verdict : Verdict.BUSY));
@@ -189,15 +196,26 @@ public final class BallotIntake {
                 .map(Setback::verdict);
     }
 
-    private CompletableFuture<Verdict> checkAndSubmit(Cast cast, BallotBox box, Waiting waiting) {
+    private CompletableFuture<Verdict> checkAndSubmit(Cast cast, Rules rules, Waiting waiting) {
         if (waiting.verdict().isDone()) { // the relay is closing
             return waiting.verdict();
-        } else if (box.check(cast.ballot()).fault().isPresent()) {
+        } else if (quotas.get().stream().anyMatch(use -> isKeptFrom(rules.organiser(), use))) {
+            String cause = "half of its quota is used, and the rest is not for the polls of " + rules.organiser();
+            return CompletableFuture.completedFuture(pause(cast.poll(), Verdict.BUSY, cause));
+        } else if (rules.box().check(cast.ballot()).fault().isPresent()) {
             return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
         }
         return submit.apply(cast)
                 .thenApply(revert ->
                         revert.map(reason -> verdictAfter(cast.poll(), reason)).orElse(Verdict.RECORDED));
+    }
+
+    /** An organiser can cast ballots with codes of its own. So the polls of other organisations get only the first half of a quota. */
+    private boolean isKeptFrom(String organiser, QuotaUse use) {
+        boolean isHalfUsed =
+                use.refilledAt(clock.instant()).bytesUsed() >= use.quota().bytesPerDay() / 2
+                        || use.stateUsed() >= use.quota().stateBytes() / 2;
+        return isHalfUsed && !use.organisation().equals(organiser);
     }
 
     /** The ledger can have moved on since the checks. */

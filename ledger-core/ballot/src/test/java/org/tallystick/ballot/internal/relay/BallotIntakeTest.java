@@ -23,6 +23,9 @@ import org.tallystick.ballot.internal.record.BenchQueries;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
 import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -43,6 +46,7 @@ class BallotIntakeTest {
     private PollBench poll;
     private BallotIntake intake;
     private Instant now;
+    private List<QuotaUse> quotas;
     private Function<Cast, CompletableFuture<Optional<Reason>>> ledgerAnswer;
 
     @BeforeAll
@@ -54,12 +58,14 @@ class BallotIntakeTest {
     void makeIntake() {
         proofChecks.clear();
         submitted.clear();
+        quotas = List.of();
         now = poll.bench.now();
         ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.empty());
-        intake = new BallotIntake(new BenchQueries(poll.bench), () -> now, proofChecks::add, ROOM, cast -> {
-            submitted.add(cast);
-            return ledgerAnswer.apply(cast);
-        });
+        intake = new BallotIntake(
+                new BenchQueries(poll.bench), () -> now, () -> quotas, proofChecks::add, ROOM, cast -> {
+                    submitted.add(cast);
+                    return ledgerAnswer.apply(cast);
+                });
     }
 
     @Test
@@ -114,6 +120,33 @@ class BallotIntakeTest {
         assertRefusedCheaply(twoChoices, Verdict.TOO_MANY_TRIES);
         assertThat(submitted).isEmpty();
         assertThat(judged(poll.ballot(2, 0))).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void anotherOrganisationsPollGetsHalfOfTheBytesOfADay() throws ContractRevert {
+        quotas = List.of(use("relay", 0, 0), use("relay", 500, 0)); // the second is the account's own limit
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.BUSY);
+        assertThat(submitted).isEmpty();
+        assertThat(intake.warning().orElseThrow()).contains("half of its quota", poll.terms.organiser());
+
+        now = now.plus(Duration.ofMinutes(2)); // refills a byte
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.RECORDED);
+    }
+
+    @Test
+    void anotherOrganisationsPollGetsHalfOfTheState() throws ContractRevert {
+        quotas = List.of(use("relay", 0, 500));
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.BUSY);
+    }
+
+    @Test
+    void aPollOfTheRelaysOrganisationGetsAll() throws ContractRevert {
+        quotas = List.of(use(poll.terms.organiser(), 999, 999));
+        assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.RECORDED);
+    }
+
+    private QuotaUse use(String organisation, long bytes, long state) {
+        return new QuotaUse(Payer.of(organisation), new Quota(1_000, 1_000), bytes, state, now);
     }
 
     @Test
