@@ -28,16 +28,22 @@ final class SqlConnections implements AutoCloseable {
     private static final int MAX_LISTS = 4;
     private static final int QUERY_TIMEOUT_SECONDS = 30;
 
+    /** A database that the network has cut off never answers. Longer than a query, and than emptying a large index. */
+    static final int NETWORK_TIMEOUT_MILLIS = 120_000;
+
     /** What one transaction does. */
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection) throws SQLException;
     }
 
+    /** A connection with the settings that it had, since not every pool restores them. */
+    private record Borrowed(Connection connection, boolean autoCommit, int networkTimeoutMillis) {}
+
     private final DataSource source;
     private final Object definitions = new Object();
     private final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
-    private final Deque<Connection> idle = new ArrayDeque<>(); // guarded by this
+    private final Deque<Borrowed> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
     SqlConnections(DataSource source) {
@@ -76,10 +82,10 @@ final class SqlConnections implements AutoCloseable {
     }
 
     private <T> T run(Work<T> work, boolean commit) throws SQLException {
-        Connection connection = take();
+        Borrowed borrowed = take();
+        Connection connection = borrowed.connection();
         boolean isReusable = false;
         try {
-            connection.setAutoCommit(false);
             T result = work.run(connection);
             if (commit) {
                 connection.commit();
@@ -89,18 +95,32 @@ final class SqlConnections implements AutoCloseable {
             isReusable = true;
             return result;
         } finally {
-            if (!isReusable || !keep(connection)) {
-                drop(connection);
+            if (!isReusable || !keep(borrowed)) {
+                drop(borrowed);
             }
         }
     }
 
-    private Connection take() throws SQLException {
-        Connection kept;
+    private Borrowed take() throws SQLException {
+        Borrowed kept;
         synchronized (this) {
             kept = idle.pollFirst();
         }
-        return kept != null ? kept : source.getConnection();
+        return kept != null ? kept : borrow();
+    }
+
+    private Borrowed borrow() throws SQLException {
+        Connection connection = source.getConnection();
+        try {
+            Borrowed borrowed = new Borrowed(connection, connection.getAutoCommit(), connection.getNetworkTimeout());
+            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+            connection.setAutoCommit(false);
+            return borrowed;
+        } catch (SQLException | RuntimeException e) {
+            try (connection) {
+                throw e;
+            }
+        }
     }
 
     /** The lock for creating tables. An auditor's node has two indexes, and no database lets both create one table at once. */
@@ -108,13 +128,15 @@ final class SqlConnections implements AutoCloseable {
         return definitions;
     }
 
-    private synchronized boolean keep(Connection connection) {
-        return !isClosed && idle.size() < MAX_IDLE && idle.offerFirst(connection);
+    private synchronized boolean keep(Borrowed borrowed) {
+        return !isClosed && idle.size() < MAX_IDLE && idle.offerFirst(borrowed);
     }
 
-    private static void drop(Connection connection) {
-        try (connection) {
+    private static void drop(Borrowed borrowed) {
+        try (Connection connection = borrowed.connection()) {
             connection.rollback();
+            connection.setAutoCommit(borrowed.autoCommit());
+            connection.setNetworkTimeout(Runnable::run, borrowed.networkTimeoutMillis());
         } catch (SQLException broken) {
             // It is closed all the same, and the database undoes its transaction.
         }
@@ -187,7 +209,7 @@ final class SqlConnections implements AutoCloseable {
 
     /** Gives the idle connections back. */
     void closeIdle() {
-        List<Connection> unused;
+        List<Borrowed> unused;
         synchronized (this) {
             unused = List.copyOf(idle);
             idle.clear();
