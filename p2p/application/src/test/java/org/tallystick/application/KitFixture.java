@@ -160,6 +160,12 @@ public final class KitFixture implements AutoCloseable {
         OperationSender.until(what, () -> Optional.of(true).filter(unused -> condition.getAsBoolean()));
     }
 
+    /** Stops a node, and returns its directory. Its database lies outside that. */
+    public Path stop(int node) {
+        cluster.stop(node);
+        return cluster.directory(node);
+    }
+
     /** Starts a node, or stops it and starts it again. */
     public void start(int node) {
         cluster.stop(node);

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.ChangesAfter;
 import org.tallystick.application.DossierContract.Numbered;
 import org.tallystick.application.DossierContract.Verdict;
@@ -23,6 +23,7 @@ import org.tallystick.application.internal.TermTable.TermUpdate;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * Keeps the terms of an organisation's current versions and drafts in SQL. It follows the numbered changes in the contract's state
@@ -110,8 +111,8 @@ final class DossierIndex {
 
     /** A number is never trusted without what it stood for: the kinds may have changed, or the ledger may have lost blocks. */
     private Cursor trustedCursor() throws SQLException {
-        Optional<Cursor> stored = table.cursor(terms.scope());
-        if (stored.isPresent() && stored.get().equals(cursorAt(stored.get().change()))) {
+        Optional<Cursor> stored = table.cursor(terms.scope()).filter(this::isOfThisHistory);
+        if (stored.isPresent()) {
             return stored.get();
         }
         Cursor start = cursorAt(0);
@@ -119,13 +120,21 @@ final class DossierIndex {
         return start;
     }
 
+    private boolean isOfThisHistory(Cursor cursor) {
+        return ServiceLink.await(link.ledger().chain().blockHash(cursor.height()))
+                .map(this::witnessOf)
+                .equals(Optional.of(cursor.witness()));
+    }
+
+    /** Rows depend on the whole state in which they were made, so call this after the last read for them. */
     private Cursor cursorAt(long change) {
-        String version = link.query(new DossierContract.ChangeOf(new Numbered(terms.organisation(), change)))
-                .map(status -> status.stored().commitment().toHex())
-                .orElse("none");
-        return new Cursor(
-                change,
-                Sha256.hash(Bytes.utf8(version + " " + catalogue.outline())).toHex());
+        BlockRef block = link.blockOfState();
+        return new Cursor(change, block.height(), witnessOf(block.hash()));
+    }
+
+    private String witnessOf(Hash block) {
+        return Sha256.hash(Bytes.utf8(block.toHex() + " " + catalogue.outline()))
+                .toHex();
     }
 
     private long indexBatch(Cursor from) throws SQLException {

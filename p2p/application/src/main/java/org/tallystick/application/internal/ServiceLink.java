@@ -5,18 +5,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerState;
+import org.tallystick.api.QueryResult;
 import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.CountersOf;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeApplication;
 
 /** The ledger as the service sees it: its account, its secrets, and blocking queries. Safe for use by several threads. */
@@ -104,6 +108,16 @@ final class ServiceLink {
 
     Counters counters(String of) {
         return query(new CountersOf(of));
+    }
+
+    /** The block whose state queries read now. No earlier answer is from a later one. */
+    BlockRef blockOfState() {
+        ContractCodec codec = state().codec(CountersOf.class);
+        QueryResult result = state().queryHere(codec.id(), codec.encode(new CountersOf(organisation)));
+        if (result instanceof QueryResult.Answer answer) {
+            return answer.at();
+        }
+        throw new LedgerException("the contract of dossiers does not answer: " + result);
     }
 
     /** From the present key, for what can be made again, such as the index. */

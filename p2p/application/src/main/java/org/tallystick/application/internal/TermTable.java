@@ -15,6 +15,7 @@ record TermTable(SqlConnections database) {
 
     private static final int TERMS_PER_QUERY = 500;
     private static final String ROWS = "select term, filing, dossier, version from " + NAME;
+    private static final String CURSORS = "select changes, height, witness from kit_cursors";
 
     /** A version that has a term; {@code filing} is the number of the change that filed it. */
     record TermRow(String term, long filing, Hash dossier, int version) {}
@@ -22,9 +23,10 @@ record TermTable(SqlConnections database) {
     /**
      * How far an organisation's changes have been indexed.
      *
-     * @param witness stands for the kinds, and for the version that the last change is about
+     * @param height of the last block whose state was read for the rows
+     * @param witness stands for the hash of that block, and for the kinds
      */
-    record Cursor(long change, String witness) {}
+    record Cursor(long change, long height, String witness) {}
 
     /** What some changes do to the table. Rows are added first. */
     static final class TermUpdate {
@@ -53,15 +55,12 @@ record TermTable(SqlConnections database) {
     }
 
     private void createMissing() throws SQLException {
-        database.write(sql -> {
-            SqlConnections.update(
+        if (!canRead(ROWS) || !canRead(CURSORS)) {
+            database.write(sql -> SqlConnections.update(sql, "drop table if exists kit_cursors"));
+            database.write(sql -> SqlConnections.update(
                     sql,
-                    "create table if not exists kit_cursors"
-                            + " (scope varchar(32) primary key, changes bigint not null, witness varchar(64) not null)");
-            return null;
-        });
-        if (!exists()) {
-            database.write(sql -> SqlConnections.update(sql, "delete from kit_cursors"));
+                    "create table if not exists kit_cursors (scope varchar(32) primary key, changes bigint not null,"
+                            + " height bigint not null, witness varchar(64) not null)"));
             database.write(sql -> SqlConnections.update(
                     sql,
                     "create table if not exists " + NAME + " (term varchar(32) not null, filing bigint not null,"
@@ -72,12 +71,12 @@ record TermTable(SqlConnections database) {
                 sql, "create index if not exists kit_terms_by_commitment on " + NAME + " (" + COMMITMENT + ")"));
     }
 
-    private boolean exists() throws SQLException {
+    private boolean canRead(String query) throws SQLException {
         try {
-            database.read(sql -> SqlConnections.select(sql, ROWS + " where 1 = 0", TermTable::row));
+            database.read(sql -> SqlConnections.select(sql, query + " where 1 = 0", row -> true));
             return true;
         } catch (SQLException e) {
-            if (String.valueOf(e.getSQLState()).startsWith("42")) { // no such table
+            if (String.valueOf(e.getSQLState()).startsWith("42")) { // no such table or column
                 return false;
             }
             throw e;
@@ -88,8 +87,8 @@ record TermTable(SqlConnections database) {
         return database
                 .read(sql -> SqlConnections.select(
                         sql,
-                        "select changes, witness from kit_cursors where scope = ?",
-                        row -> new Cursor(row.getLong(1), row.getString(2)),
+                        CURSORS + " where scope = ?",
+                        row -> new Cursor(row.getLong(1), row.getLong(2), row.getString(3)),
                         scope))
                 .stream()
                 .findFirst();
@@ -100,7 +99,12 @@ record TermTable(SqlConnections database) {
             SqlConnections.update(sql, "delete from kit_cursors where scope = ?", scope);
             SqlConnections.update(sql, "delete from " + NAME + " where scope = ?", scope);
             return SqlConnections.update(
-                    sql, "insert into kit_cursors values (?, ?, ?)", scope, start.change(), start.witness());
+                    sql,
+                    "insert into kit_cursors values (?, ?, ?, ?)",
+                    scope,
+                    start.change(),
+                    start.height(),
+                    start.witness());
         });
     }
 
@@ -109,11 +113,14 @@ record TermTable(SqlConnections database) {
         database.write(sql -> {
             int moved = SqlConnections.update(
                     sql,
-                    "update kit_cursors set changes = ?, witness = ? where scope = ? and changes = ?",
+                    "update kit_cursors set changes = ?, height = ?, witness = ?"
+                            + " where scope = ? and changes = ? and witness = ?",
                     to.change(),
+                    to.height(),
                     to.witness(),
                     scope,
-                    from.change());
+                    from.change(),
+                    from.witness());
             if (moved == 1) {
                 SqlConnections.updateEach(sql, "insert into " + NAME + " values (?, ?, ?, ?, ?, ?)", update.added);
                 SqlConnections.updateEach(

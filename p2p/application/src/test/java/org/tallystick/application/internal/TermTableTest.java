@@ -23,8 +23,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
 class TermTableTest {
-    private static final Cursor START = new Cursor(0, "start");
-    private static final Cursor LATER = new Cursor(2, "later");
+    private static final Cursor START = new Cursor(0, 5, "start");
+    private static final Cursor LATER = new Cursor(2, 7, "later");
 
     private SqlConnections database;
     private TermTable table;
@@ -61,7 +61,7 @@ class TermTableTest {
 
     @Test
     void anUpdateFromAnOldCursorChangesNothingNorDoesAnotherScope() throws SQLException {
-        table.apply("town", START, new Cursor(1, "other"), adding(row("late", 1)));
+        table.apply("town", START, new Cursor(1, 6, "other"), adding(row("late", 1)));
         table.reset("village", START);
 
         assertThat(table.cursor("town")).contains(LATER);
@@ -74,6 +74,13 @@ class TermTableTest {
         assertThat(table.cursor("town")).isPresent();
 
         database.write(sql -> SqlConnections.update(sql, "drop table " + TermTable.NAME));
+        table.create();
+        assertThat(table.cursor("town")).isEmpty();
+    }
+
+    @Test
+    void cursorsWithoutABlockAreDropped() throws SQLException {
+        database.write(sql -> SqlConnections.update(sql, "alter table kit_cursors drop column height"));
         table.create();
         assertThat(table.cursor("town")).isEmpty();
     }

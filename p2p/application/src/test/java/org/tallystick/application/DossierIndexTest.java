@@ -1,0 +1,73 @@
+package org.tallystick.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Club.AcceptVendors;
+import org.tallystick.application.Club.RegisterVendor;
+import org.tallystick.application.Club.Vendor;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.SqlProjection;
+
+/** The index of dossiers when the node is set back to a backup, and its database is not. */
+class DossierIndexTest {
+    private Club club;
+
+    private Club newClub() {
+        club = new Club((order, clerk) -> {});
+        return club;
+    }
+
+    /** Both histories have as many changes, and their last ones are about the same version. */
+    @Test
+    void aDraftThatOnlyALostHistoryDiscardedIsFoundAgain(@TempDir Path directory) throws IOException {
+        try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
+            fixture.open(UnaryOperator.identity());
+            ApplicationClient anna = fixture.staff(0, "anna", "officer");
+            ApplicationClient bram = fixture.staff(0, "bram", "officer");
+            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            Hash order = anna.prepare(new AcceptVendors());
+            Path backup = directory.resolve("backup");
+            copy(fixture.stop(0), backup);
+
+            fixture.start(0);
+            club.asTask((kit, clerk) -> {
+                drafts(kit).forEach(clerk::discard);
+                assertThat(drafts(kit)).isEmpty();
+            });
+            Path node = fixture.stop(0);
+            Files.move(node, directory.resolve("lost"));
+            Files.move(backup, node);
+
+            // The index does not see the new history begin, as when a node fetches that from its peers.
+            fixture.database(place -> SqlProjection.embedded(directory.resolve("other database")))
+                    .start(0);
+            bram.approve(order);
+            fixture.database(SqlProjection::embedded).start(0);
+            club.asTask((kit, clerk) -> assertThat(kit.dossiers().search(Vendor.class, "bakker", 5))
+                    .extracting(Version::value)
+                    .containsExactly(new Vendor("Bakker")));
+        }
+    }
+
+    private static List<Version<Vendor>> drafts(Kit kit) {
+        return kit.dossiers().drafts(Vendor.class, 0, 5).versions();
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+}
