@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import test from 'node:test';
-import { fromHex, readCheckpoint, readGenesis, verifyProof } from '#gateway/tallystick.js';
+import { connect, fromHex, readCheckpoint, readGenesis, verifyProof } from '#gateway/tallystick.js';
 import { POWER_VECTORS, TIME } from './vectors.mjs';
 
 const DAY_MS = 86_400_000;
@@ -47,4 +47,41 @@ test('a checkpoint is handed back for renewal once half of the period is over', 
   await verifyProof(genesis, vector('proof.seven-tenths'), { renew, now: () => TIME + DAY_MS });
   await verifyProof(genesis, vector('proof.real'), { renew, now: () => TIME + 9 * DAY_MS });
   assert.deepEqual(renewed, [vector('checkpoint.day-9')]);
+});
+
+/**
+ * A client on day 9 that trusts the genesis, and whose gateway has only a proof of the validators that have left.
+ * @param {import('node:test').TestContext} context
+ * @param {() => void} [whileAsked]
+ */
+function clientOfForger(context, whileAsked = () => {}) {
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address) => {
+    if (!address.includes('/proofs/')) {
+      return Response.json({ encoded: POWER_VECTORS.genesis, contracts: [] });
+    }
+    whileAsked();
+    return new Response(vector('proof.backdated'));
+  });
+  return connect('http://127.0.0.1:1', { chainId: genesis.chainId, now: () => TIME + 9 * DAY_MS });
+}
+
+test('a gateway that holds a proof back cannot get round a checkpoint that is taken meanwhile', async (context) => {
+  const { height } = await verifyProof(genesis, vector('proof.backdated'), { now: () => TIME + 9 * DAY_MS });
+  const client = await clientOfForger(context, () => {
+    client.trust.checkpoint = vector('checkpoint.day-9');
+  });
+  await assert.rejects(client.proveBlock(height), { reason: 'BAD_PROOF' });
+  assert.deepEqual(client.trust.checkpoint, vector('checkpoint.day-9'));
+});
+
+test('a renewal replaces only the checkpoint from which its proof was verified', async (context) => {
+  const { trust } = await clientOfForger(context);
+  const verifying = verifyProof(genesis, vector('proof.backdated'), trust);
+  trust.checkpoint = vector('checkpoint.day-9');
+  await verifying;
+  assert.deepEqual(trust.checkpoint, vector('checkpoint.day-9'));
+
+  trust.checkpoint = undefined;
+  await verifyProof(genesis, vector('proof.real'), trust);
+  assert.deepEqual(trust.checkpoint, vector('checkpoint.day-9'));
 });

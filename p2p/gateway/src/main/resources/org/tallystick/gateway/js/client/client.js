@@ -389,15 +389,17 @@ export class Client {
   }
 
   /**
+   * The trust counts as it is when the proof arrives: a gateway could hold one back until its signers are withdrawn.
    * @param {string} path below `/v1/proofs`
    * @param {QueryParameters} [parameters]
+   * @returns {Promise<Proof>}
    */
   async #prove(path, parameters = {}) {
-    const trust = { ...this.trust }; // another proof may renew the checkpoint meanwhile
-    const { epoch } = trustAnchor(this.genesis, trust.checkpoint).config;
+    const trustedEpoch = () => trustAnchor(this.genesis, this.trust.checkpoint).config.epoch;
+    const epoch = trustedEpoch();
     const query = queryString({ ...parameters, since: epoch > 0 ? epoch : undefined });
     const file = await this.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
-    return verifyProof(this.genesis, file, trust);
+    return epoch === trustedEpoch() ? verifyProof(this.genesis, file, this.trust) : this.#prove(path, parameters);
   }
 
   /**

@@ -2,6 +2,7 @@
 import { checkAnchor, historyIn, keepsAllOf, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
+import { isSameBytes } from './der.js';
 import { LedgerError, check, checkProven } from './errors.js';
 import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
 import { configHash, readConfig, trustAnchor, writeCheckpoint } from './genesis.js';
@@ -21,7 +22,8 @@ import { readPem } from './x509.js';
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
  * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
  * @property {number} [trustingPeriodMs] in place of that of the checkpoint or the genesis
- * @property {(checkpoint: Uint8Array) => void} [renew] gets the checkpoint of a valid proof once half of the trusting period is over
+ * @property {(checkpoint: Uint8Array) => void} [renew] gets the checkpoint of a valid proof once half of the trusting period is over,
+ *   unless `checkpoint` was replaced while the proof was verified
  * @property {() => number} [now] a clock in Unix milliseconds, by which a trusting period or an authority's certificate ends
  */
 
@@ -219,6 +221,14 @@ async function checkWithAnchor(trusted, file, witnesses) {
 }
 
 /**
+ * @param {Uint8Array} [first] absent for the genesis
+ * @param {Uint8Array} [second]
+ */
+function isSameCheckpoint(first, second) {
+  return first && second ? isSameBytes(first, second) : first === second;
+}
+
+/**
  * Checks a proof file through all changes of validators and governors, and its anchor if it has one.
  * @param {Genesis} genesis from `readGenesis`
  * @param {Uint8Array} file
@@ -226,11 +236,8 @@ async function checkWithAnchor(trusted, file, witnesses) {
  * @returns {Promise<Proof>}
  * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; TRUST_EXPIRED; UNSUPPORTED; MALFORMED `trust`
  */
-export async function verifyProof(
-  genesis,
-  file,
-  { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, renew, now = Date.now } = {},
-) {
+export async function verifyProof(genesis, file, trust = {}) {
+  const { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, renew, now = Date.now } = trust;
   check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
   const witnesses = { authorities: authorities ? readPem(authorities) : [], now: now() };
   const trusted = trustAnchor(genesis, checkpoint, trustingPeriodMs);
@@ -245,7 +252,8 @@ export async function verifyProof(
       'accept it only if the present governors confirm its id';
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
-  if (trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2) {
+  const isHalfOver = trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2;
+  if (isHalfOver && isSameCheckpoint(trust.checkpoint, checkpoint)) {
     renew?.(proof.checkpoint); // no sooner, since it withdraws the epochs that attest older proof files
   }
   return proof;
