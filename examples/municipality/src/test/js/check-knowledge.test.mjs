@@ -2,7 +2,8 @@ import { GENESIS, KNOWLEDGE, LEDGER_CORE, NEWER_FILE, OLDER_FILE } from './check
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import { verifyProof } from '#gateway/tallystick.js';
+import { readCheckpoint, writeCheckpoint } from '#gateway/js/client/genesis.js';
+import { toHex, verifyProof } from '#gateway/tallystick.js';
 import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
 import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';
@@ -14,7 +15,8 @@ import {
 /**
  * A browser with an empty cache.
  * @param {{isFull?: boolean}} [options] whether the cache refuses more
- * @returns {(file?: Uint8Array) => ReturnType<typeof renewKnowledge>} renews from a server with a file, or without one
+ * @returns {(file?: Uint8Array, inUse?: Uint8Array) => ReturnType<typeof renewKnowledge>} renews from a server that has a
+ *   file, or none
  */
 function newBrowser({ isFull = false } = {}) {
   /** @type {Response | undefined} */
@@ -27,9 +29,9 @@ function newBrowser({ isFull = false } = {}) {
   };
   Object.assign(globalThis, { caches: { open: async () => cache } });
   Object.assign(navigator, { locks: { request: (/** @type {string} */ _, /** @type {Function} */ work) => work() } });
-  return (file) => {
+  return (file, inUse) => {
     globalThis.fetch = async () => (file ? new Response(file.slice()) : Promise.reject(new TypeError('offline')));
-    return renewKnowledge(GENESIS);
+    return renewKnowledge(GENESIS, inUse);
   };
 }
 
@@ -79,4 +81,15 @@ test('a server that is busy is asked again', async () => {
   const responses = [new Response(null, { status: 503 }), new Response(NEWER_FILE.slice())];
   globalThis.fetch = async () => responses.shift() ?? Response.error();
   assert.deepEqual(await renewKnowledge(GENESIS), { knowledge: KNOWLEDGE });
+});
+
+test('an open tab keeps its higher knowledge, until a checkpoint withdraws it', async (context) => {
+  const renew = newBrowser({ isFull: true });
+  assert.equal((await renew(OLDER_FILE, NEWER_FILE)).knowledge.height, KNOWLEDGE.height);
+
+  const ofAnotherBranch = writeCheckpoint({ ...readCheckpoint(KNOWLEDGE.checkpoint), block: 'ab'.repeat(32) });
+  localStorage[`checkpoint ${GENESIS.chainId}`] = toHex(ofAnotherBranch);
+  context.after(() => Reflect.deleteProperty(localStorage, `checkpoint ${GENESIS.chainId}`));
+  assert.deepEqual((await renew(OLDER_FILE, NEWER_FILE)).knowledge.file, OLDER_FILE);
+  await assert.rejects(renew(undefined, NEWER_FILE), { reason: 'UNREACHABLE' });
 });

@@ -52,7 +52,7 @@ export function listsStatus(first, signal) {
 
   /** @param {Renewal} renewal */
   function show(renewal) {
-    knowledge = renewal.knowledge.height >= knowledge.height ? renewal.knowledge : knowledge;
+    ({ knowledge } = renewal);
     fill(trouble, renewal.problem ? explainOrAsk(renewal.problem) : null);
     showAge();
   }

@@ -1,6 +1,6 @@
 // The page on which a stranger, such as a landlord, checks a certificate. It needs no key and no sign-in.
 import { toHex } from '../../tallystick.js';
-import { MINUTE, buttons, card, download, el, installForOfflineUse, quickly, storedTrust } from '../kit/kit.js';
+import { MINUTE, buttons, card, download, el, installForOfflineUse, quickly, redraw, storedTrust } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
 import { drawChecker } from './checker.js';
 import { explainOrAsk, listsStatus, trustedLedger } from './lists.js';
@@ -55,7 +55,7 @@ async function drawCheck(_, signal) {
   }
   const { element, show, knowledge } = lists;
   renewal.then(show, console.warn);
-  const renew = async () => show(await renewKnowledge(genesis));
+  const renew = () => renewKnowledge(genesis, knowledge().file).then(show, () => redraw()); // no lists are trusted any more
   const timer = setInterval(() => renew().catch(console.warn), RENEWAL_INTERVAL);
   signal.addEventListener('abort', () => clearInterval(timer));
   installForOfflineUse().catch(() => undefined); // fails without connection; the earlier copy stays

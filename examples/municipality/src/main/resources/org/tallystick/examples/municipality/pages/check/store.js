@@ -43,27 +43,37 @@ export async function fetchGenesis() {
 }
 
 /**
+ * @param {Genesis} genesis
+ * @param {Uint8Array} [file]
+ * @returns {Promise<Knowledge | undefined>}
+ */
+async function stillTrusted(genesis, file) {
+  return file && readKnowledge(genesis, file, storedTrust(genesis.chainId)).catch(() => undefined);
+}
+
+/**
  * The knowledge that this browser keeps, verified again.
  * @param {Genesis} genesis
  * @returns {Promise<Knowledge | undefined>} undefined without any, or if the reader no longer trusts what it rests on
  */
 export async function keptKnowledge(genesis) {
   const kept = await (await caches.open(CACHE)).match(genesis.chainId);
-  const file = kept && new Uint8Array(await kept.arrayBuffer());
-  return file && readKnowledge(genesis, file, storedTrust(genesis.chainId)).catch(() => undefined);
+  return stillTrusted(genesis, kept && new Uint8Array(await kept.arrayBuffer()));
 }
 
 /**
  * Fetches the knowledge, and keeps it unless this browser has newer, also from another tab.
  * @param {Genesis} genesis
- * @returns {Promise<Renewal>}
+ * @param {Uint8Array} [inUse] the file of this tab's knowledge, which a full disk may have kept from being stored
+ * @returns {Promise<Renewal>} lower than that only if the reader no longer trusts it
  * @throws the problem, if the browser has no knowledge either
  */
-export async function renewKnowledge(genesis) {
+export async function renewKnowledge(genesis, inUse) {
   const trust = storedTrust(genesis.chainId);
   /** @returns {Promise<Renewal>} */
   const renew = async () => {
-    const kept = await keptKnowledge(genesis);
+    const [stored, own] = await Promise.all([keptKnowledge(genesis), stillTrusted(genesis, inUse)]);
+    const kept = own && own.height > (stored?.height ?? 0) ? own : stored;
     try {
       const file = await fetchBytes(KNOWLEDGE);
       const knowledge = await (kept
