@@ -9,9 +9,14 @@ import static org.tallystick.application.internal.openid.ScriptedProvider.newKey
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +29,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.signin.IdentityProvider;
 import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.application.signin.IdentityProvider.Authenticated;
 import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
+import org.tallystick.application.signin.OpenIdProvider;
 
 class RelyingPartyTest {
     private static final ECKey KEY = newKey("first");
@@ -114,6 +122,25 @@ class RelyingPartyTest {
         assertThat(provider.receivedAt("/token").get(0).authorization()).startsWith("Basic ");
         assertThat(provider.receivedAt("/me")).isEmpty();
         assertThat(List.of(person, ATTEMPT, CODE).toString()).doesNotContain("subject-1", "Anna", VERIFIER, "the-code");
+    }
+
+    @Test
+    void aRenewedSecretNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("secret");
+        IdentityProvider configured = OpenIdProvider.at(provider.issuer, CLIENT)
+                .clientSecretFile(Files.writeString(file, "initial"))
+                .build();
+
+        for (String text : List.of("first\n", "second\n", "")) {
+            Files.writeString(file, text);
+            configured.finish(ATTEMPT, CODE);
+        }
+
+        assertThat(provider.receivedAt("/token"))
+                .extracting(request ->
+                        Base64.getDecoder().decode(request.authorization().substring("Basic ".length())))
+                .extracting(basic -> new String(basic, StandardCharsets.UTF_8))
+                .containsExactly("town:first", "town:second", "town:second");
     }
 
     @Test
