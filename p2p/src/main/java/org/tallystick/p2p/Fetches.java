@@ -15,7 +15,9 @@ import org.tallystick.model.Hash;
  * the id promised, another peer may be asked. Bounded in number. I/O thread only.
  */
 final class Fetches {
-    private static final int MAX_OTHERS = 8;
+    /** While the table is full, each peer may still be asked for this part of its limit. */
+    private static final int GUARANTEED_PART = 16;
+
     private static final Duration DECISION = Duration.ofSeconds(2);
 
     private final IoThread io;
@@ -43,7 +45,8 @@ final class Fetches {
         if (fetch == null) {
             return false;
         }
-        if (fetch.others.size() < MAX_OTHERS && fetch.from != peer && !fetch.others.contains(peer)) {
+        if (fetch.from != peer && !fetch.others.contains(peer)) {
+            fetch.others.removeIf(other -> !other.isUp()); // so they are never more than the peers
             fetch.others.add(peer);
         }
         return true;
@@ -51,14 +54,12 @@ final class Fetches {
 
     /** Notes that a peer is asked for an item; false when too much is on its way, so that it must not be asked. */
     boolean begin(Hash id, PeerChannel peer) {
-        if (asked.getOrDefault(peer, 0) >= maxPerPeer) {
+        Fetch fetch = byId.get(id);
+        boolean hasRoom = fetch == null ? makeRoom() : byId.size() <= max;
+        if (asked.getOrDefault(peer, 0) >= (hasRoom ? maxPerPeer : Math.max(1, maxPerPeer / GUARANTEED_PART))) {
             return false;
         }
-        Fetch fetch = byId.get(id);
         if (fetch == null) {
-            if (!makeRoom()) {
-                return false;
-            }
             fetch = new Fetch();
             byId.put(id, fetch);
         }
@@ -70,7 +71,10 @@ final class Fetches {
         return true;
     }
 
-    /** Notes that an item came from a peer; false when it has come already, so that it is not to be delivered again. */
+    /**
+     * Notes that an item came from a peer; false when it has just come from the same peer. Another peer's copy is delivered too,
+     * or a liar that always comes first would hide the true item.
+     */
     boolean arrived(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
@@ -81,7 +85,7 @@ final class Fetches {
             byId.put(id, fetch);
         } else if (fetch.arrived) {
             noteOther(id, peer);
-            return false;
+            return fetch.from != peer;
         } else if (fetch.from != peer) {
             fetch.others.remove(peer);
             fetch.others.add(fetch.from);
@@ -141,16 +145,15 @@ final class Fetches {
         asked.remove(peer);
     }
 
-    /** Whether there is room for another; what has come, and was not published yet, makes way. */
+    /** Whether there is room for another. What has come and was not published makes way, unless another peer has it too. */
     private boolean makeRoom() {
-        if (byId.size() < max) {
-            return true;
+        while (byId.size() >= max) {
+            Hash oldest = decisions.pollOldest();
+            if (oldest == null) {
+                return false;
+            }
+            askNext.accept(oldest);
         }
-        Hash oldest = decisions.pollOldest();
-        if (oldest == null) {
-            return false;
-        }
-        end(oldest);
         return true;
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,73 @@ class GossipTest extends TransportTestBase {
         deliver(second, item(1), CONTENT);
         await("the true item", () -> node.listener().gossip().size() == 2);
         assertThat(node.listener().gossip().get(1).payload()).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void aFalseItemThatComesFirstEachTimeDoesNotHideTheTrueOne() throws Exception {
+        announce(second, item(1));
+        asked(second);
+        deliver(first, item(1), new byte[] {66});
+        await("the false item", () -> node.listener().gossip().size() == 1);
+
+        deliver(second, item(1), CONTENT);
+        second.roundTrip();
+
+        assertThat(node.listener().gossip()).hasSize(2);
+        assertThat(node.listener().gossip().get(1).payload()).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void manyPeersThatAnnounceFirstDoNotMakeAnotherForgotten() throws Exception {
+        TestNode patient = start(5, timed(t -> t.withGossip(Duration.ofSeconds(50), Duration.ofMillis(2))));
+        List<RawPeer> liars = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            liars.add(peerOf(patient, 10 + i));
+            announce(liars.get(i), item(1));
+            liars.get(i).roundTrip();
+        }
+        RawPeer honest = peerOf(patient, 6);
+        announce(honest, item(1));
+        honest.roundTrip();
+
+        for (RawPeer liar : liars) {
+            liar.close();
+        }
+
+        assertThat(asked(honest)).containsExactly(item(1));
+    }
+
+    @Test
+    void peersThatAnnounceAndNeverDeliverLeaveAnotherAPlace() throws Exception {
+        TestNode patient = start(5, timed(t -> t.withGossip(Duration.ofSeconds(50), Duration.ofMillis(2))));
+        for (int liar = 0; liar < 8; liar++) {
+            RawPeer peer = peerOf(patient, 10 + liar);
+            List<Hash> ids = IntStream.range(8 * liar, 8 * liar + 8)
+                    .mapToObj(number -> item(100 + number))
+                    .toList();
+            peer.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, ids));
+            assertThat(asked(peer)).isEqualTo(ids);
+        }
+        RawPeer honest = peerOf(patient, 6);
+
+        honest.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, List.of(item(1), item(2))));
+
+        assertThat(asked(honest)).containsExactly(item(1));
+    }
+
+    @Test
+    void aFloodOfItemsDoesNotMakeAnAnnouncerForgotten() throws Exception {
+        first.send(Frames.item(Topic.EVIDENCE, item(1), new byte[] {66}));
+        first.roundTrip();
+        second.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, List.of(item(1))));
+        request(second, item(7));
+        RawPeer.Frame next = second.expectAny(FrameType.REQUEST, FrameType.MISSING);
+
+        for (int i = 0; i < 100; i++) {
+            first.send(Frames.item(Topic.EVIDENCE, item(100 + i), CONTENT));
+        }
+
+        assertThat(next.type() == FrameType.REQUEST ? ids(next) : asked(second)).containsExactly(item(1));
     }
 
     @Test
@@ -195,7 +264,7 @@ class GossipTest extends TransportTestBase {
     }
 
     private static List<Hash> announced(RawPeer peer) throws Exception {
-        List<Hash> ids = new java.util.ArrayList<>(ids(peer.expect(FrameType.ANNOUNCE)));
+        List<Hash> ids = new ArrayList<>(ids(peer.expect(FrameType.ANNOUNCE)));
         if (!ids.contains(item(2))) {
             ids.addAll(ids(peer.expect(FrameType.ANNOUNCE))); // in two batches
         }
