@@ -51,6 +51,11 @@ final class ByteBudget {
             return hasRoomLeavingReserve(bytes) && add(bytes);
         }
 
+        /** The same, leaving only half of the reserve. */
+        boolean tryTakeLeavingHalfReserve(long bytes) {
+            return hasRoomLeaving(8, bytes) && add(bytes);
+        }
+
         /** Whether a number of bytes could be taken now. */
         boolean hasRoom(long bytes) {
             return held.get() + bytes <= allowance();
@@ -58,8 +63,12 @@ final class ByteBudget {
 
         /** The same without the last quarter of the allowance, and of the whole budget. */
         boolean hasRoomLeavingReserve(long bytes) {
+            return hasRoomLeaving(4, bytes);
+        }
+
+        private boolean hasRoomLeaving(int parts, long bytes) {
             long allowance = allowance();
-            return held.get() + bytes <= allowance - allowance / 4 && used.get() + bytes <= limit - limit / 4;
+            return held.get() + bytes <= allowance - allowance / parts && used.get() + bytes <= limit - limit / parts;
         }
 
         /** Takes a number of bytes regardless of the allowance, for data that has arrived. */

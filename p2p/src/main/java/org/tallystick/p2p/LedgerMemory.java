@@ -61,11 +61,16 @@ final class LedgerMemory {
         }
     }
 
-    /** Such a frame is not worth a channel of its own receiver, which may only be catching up in many ledgers. */
+    /**
+     * Such a frame is not worth a channel of its own receiver, which may only be catching up in many ledgers. Within the ledger,
+     * only a peer gives way that holds more than the receiver would.
+     */
     private void makeRoomForOther(int bytes, PeerChannel to) {
         while (!queues.hasRoomLeavingReserve(bytes)) {
             Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
-                    .filter(channel -> !channel.peer().equals(to.peer()));
+                    .filter(channel -> !channel.peer().equals(to.peer()))
+                    .or(() -> largest(channels, PeerChannel::queuedBytes)
+                            .filter(channel -> channel.queuedBytes() > to.queuedBytes() + bytes));
             if (yielding.isEmpty()) {
                 return;
             }

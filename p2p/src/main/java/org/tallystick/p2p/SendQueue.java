@@ -35,6 +35,7 @@ final class SendQueue {
     private final int channel;
     private final Object lock = new Object();
     private final ByteBudget.Share shared;
+    private final long guaranteedBytes;
     private final Map<SendPriority, Queue> queues = new EnumMap<>(SendPriority.class); // contents guarded by lock
     private boolean draining; // guarded by lock: it has a turn at the socket, or will get one
     private int credit = ReceiveWindow.SIZE; // guarded by lock
@@ -44,6 +45,7 @@ final class SendQueue {
     SendQueue(int channel, TransportLimits limits, ByteBudget.Share shared) {
         this.channel = channel;
         this.shared = shared;
+        this.guaranteedBytes = limits.totalQueueBytes() / 8 / limits.maxPeers();
         queues.put(SendPriority.URGENT, new Queue(limits.urgentQueueBytes()));
         queues.put(SendPriority.PROMPT, new Queue(limits.promptQueueBytes()));
         queues.put(SendPriority.BULK, new Queue(limits.bulkQueueBytes()));
@@ -59,13 +61,19 @@ final class SendQueue {
             if (queue.bytes + frame.cost() > queue.limit) {
                 return urgent ? Offer.OVERFLOW : Offer.DROPPED;
             }
-            if (!(urgent ? shared.tryTake(frame.cost()) : shared.tryTakeLeavingReserve(frame.cost()))) {
+            if (!(urgent ? shared.tryTake(frame.cost()) : tryTakeForOther(frame.cost()))) {
                 return Offer.SHARED_OVERFLOW;
             }
             queue.bytes += frame.cost();
             queue.frames.add(frame);
             return Offer.QUEUED;
         }
+    }
+
+    /** A few peers that read slowly can fill all but the reserve. Half of that is therefore divided among the peers. */
+    private boolean tryTakeForOther(int cost) {
+        return shared.tryTakeLeavingReserve(cost)
+                || (bytes() + cost <= guaranteedBytes && shared.tryTakeLeavingHalfReserve(cost));
     }
 
     /** Whether the caller has to give it turns at the socket, since it has none. */

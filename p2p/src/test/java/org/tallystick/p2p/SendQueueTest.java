@@ -33,6 +33,20 @@ class SendQueueTest {
     }
 
     @Test
+    void aPeerThatHoldsLittleHasItsPartOfHalfTheReserve() {
+        ByteBudget.Share memory = new ByteBudget(TransportLimits.DEFAULT.totalQueueBytes()).share();
+        SendQueue modest = new SendQueue(1, TransportLimits.DEFAULT, memory);
+        memory.force(216L << 20);
+
+        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 500_000))).isEqualTo(SendQueue.Offer.QUEUED);
+        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
+
+        memory.force(36L << 20);
+        assertThat(modest.offer(frame(MessageKind.STATUS, 1))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
+        assertThat(modest.offer(frame(MessageKind.CONSENSUS, 1))).isEqualTo(SendQueue.Offer.QUEUED);
+    }
+
+    @Test
     void urgentGoesFirstThenPromptThenBulkEachInOrder() {
         outbox.offer(frame(MessageKind.SYNC_RESPONSE, 1));
         outbox.offer(frame(MessageKind.STATUS, 1));

@@ -75,6 +75,37 @@ class SlowPeerTest extends TransportTestBase {
     }
 
     @Test
+    void peersThatTakeAllMemoryLeaveRoomForSmallFramesAndGiveWayToLargeOnes() throws Exception {
+        Duration hour = Duration.ofHours(1); // stands for peers that read just enough
+        TestNode node = start(
+                1,
+                timed(t -> t.withWriteStall(hour).withKeepAlive(hour, hour.plus(hour)))
+                        .limits(SMALL));
+        TestNode healthy = start(2, transport(node));
+        awaitConnected(node, healthy);
+        int slow = 12;
+        for (int i = 0; i < slow; i++) {
+            peerOf(node, 3 + i).roundTrip();
+        }
+        for (int size : new int[] {200_000, 20_000, 2_000, 200}) {
+            boolean isTaken = true;
+            while (isTaken && node.listener().disconnected().isEmpty()) {
+                isTaken = false;
+                for (int i = 0; i < slow; i++) {
+                    isTaken |= node.network().send(idOf(3 + i), MessageKind.SYNC_RESPONSE, new byte[size]);
+                }
+            }
+        }
+
+        assertThat(node.network().send(healthy.id(), MessageKind.STATUS, new byte[1_000]))
+                .as("a small frame finds room at once")
+                .isTrue();
+        await("room", () -> node.network().send(healthy.id(), MessageKind.SYNC_RESPONSE, new byte[300_000]));
+        await("both messages", () -> healthy.listener().messages().size() == 2);
+        assertThat(healthy.listener().disconnected()).isEmpty();
+    }
+
+    @Test
     void aPeerThatStopsReadingIsShedAfterAWhile() throws Exception {
         TestNode node =
                 start(1, timed(t -> t.withWriteStall(Duration.ofMillis(500))).limits(SMALL));
