@@ -14,6 +14,8 @@ import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -96,6 +98,12 @@ public final class Organisation {
             return party();
         }
         return supplierWith(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed"));
+    }
+
+    /** Refuses with {@code SupplierSuspended}. The contract would too, but this organisation pays for a call that reverts. */
+    public void requireNotSuspended(Party party) {
+        Operation.require(
+                kit.query(new PartyOf(party)).flatMap(PartyRow::suspended).isEmpty(), "SupplierSuspended");
     }
 
     /** Callers that are an outside supplier. A key that is enrolled for a member of staff never is. */

@@ -128,10 +128,14 @@ public final class Town {
         return dossiers().find(account.hash(), Business.class);
     }
 
-    /** Callers that are a {@link #shop} without a successor. */
+    /** The {@link #shop} for which a key speaks: none once it has a successor, also if a parent names that key as a phone. */
+    public Optional<Version<Business>> shopInBusiness(AccountId key) {
+        return shop(key).filter(shop -> shop.value().successor().isEmpty());
+    }
+
+    /** Callers that are a {@link #shopInBusiness}. */
     public Access shops() {
-        return Access.of(caller ->
-                shop(caller).filter(shop -> shop.value().successor().isEmpty()).isPresent());
+        return Access.of(caller -> shopInBusiness(caller).isPresent());
     }
 
     /** Callers that are an active key of a phone. */

@@ -73,6 +73,7 @@ final class TermsSigning {
         boolean isOwn = act.by().equals(organisation.partyOf(request))
                 && wish.signed().signer().equals(request.caller());
         Operation.require(isOwn, "NotAllowed");
+        organisation.requireNotSuspended(act.by());
         Operation.require(organisation.kit().isSigned(wish.signed(), RelaySupplier.class), "WrongSignature");
         if (act instanceof SignTerms call) {
             copyWording(call, request);

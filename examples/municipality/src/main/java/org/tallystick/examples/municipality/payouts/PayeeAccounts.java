@@ -79,7 +79,7 @@ final class PayeeAccounts {
     }
 
     OwnMoney own(Request request) {
-        Optional<Recipient> shop = town.shop(request.caller()).flatMap(Recipient::of);
+        Optional<Recipient> shop = town.shopInBusiness(request.caller()).flatMap(Recipient::of);
         if (shop.isPresent()) {
             return moneyOf(shop.get(), List.of(request.caller()));
         }

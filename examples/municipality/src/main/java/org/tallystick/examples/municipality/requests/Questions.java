@@ -33,8 +33,9 @@ record Questions(Town town) {
 
     void ask(AskQuestion asked, WriteRequest request) {
         String text = TypedText.required(asked.text(), MAX_LENGTH);
-        Optional<Addressee> parent =
-                town.shop(request.caller()).isPresent() ? Optional.empty() : Optional.of(town.holder(request));
+        Optional<Addressee> parent = town.shopInBusiness(request.caller()).isPresent()
+                ? Optional.empty()
+                : Optional.of(town.holder(request));
         Operation.require(
                 parent.filter(known -> town.households().isBeingErased(known.household()))
                         .isEmpty(),

@@ -82,7 +82,7 @@ public final class RequestsPart {
 
     private static RequestList own(Town town, Request request) {
         Questions questions = new Questions(town);
-        if (town.shop(request.caller()).isPresent()) {
+        if (town.shopInBusiness(request.caller()).isPresent()) {
             return new RequestList(List.of(), questions.of(request.caller().hash(), question -> true, false));
         }
         Addressee addressee = town.holder(request);

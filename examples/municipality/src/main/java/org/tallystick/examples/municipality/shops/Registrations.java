@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
@@ -46,14 +47,12 @@ final class Registrations {
 
     void register(RegisterShop wish, WriteRequest request) {
         Edit<Business> registration = Edit.create(request.caller().hash(), ShopForm.first(wish.details()));
-        Call<?>[] choice = wish.choice().stream()
-                .map(signed -> choosing(signed, request.caller()))
-                .toArray(Call<?>[]::new);
+        Optional<ChooseOrganisation> choice = wish.choice().map(signed -> choosing(signed, request.caller()));
         if (wish.invitation().isPresent()) {
             Version<ShopInvitation> invitation = unused(wish.invitation().get());
             requireNew(request.caller());
             request.file(invitation.revise(new ShopInvitation(Optional.of(request.caller()))));
-            request.draft(registration, choice);
+            draft(registration, choice, request);
             return;
         }
         if (!openDoor.tryAcquire()) {
@@ -63,7 +62,7 @@ final class Registrations {
             requireNew(request.caller());
             Operation.require(
                     ShopRegister.registrations(town).size() < ShopOperations.MAX_WAITING, "RegistrationsFull");
-            request.draft(registration, choice);
+            draft(registration, choice, request);
         } finally {
             openDoor.release();
         }
@@ -75,7 +74,24 @@ final class Registrations {
                 signed.signer().equals(caller)
                         && signed.statement().organisation().equals(town.id().name()),
                 "NotAllowed");
+        Operation.require(town.kit().isSigned(signed, ChooseOrganisation.class), "WrongSignature");
+        Operation.require(town.kit().now().isBefore(signed.statement().validUntil()), "RequestExpired");
         return new ChooseOrganisation(signed);
+    }
+
+    /**
+     * A transaction that reverts costs the town's quota too, and takes no place in the list. So that a stranger cannot repeat it, a
+     * choice that only the ledger rejects, such as one with a used number, is left out.
+     */
+    private static void draft(Edit<Business> registration, Optional<ChooseOrganisation> choice, WriteRequest request) {
+        try {
+            request.draft(registration, choice.stream().toArray(Call<?>[]::new));
+        } catch (RevertedException e) {
+            if (choice.isEmpty()) {
+                throw e;
+            }
+            request.draft(registration);
+        }
     }
 
     private void requireNew(AccountId caller) {

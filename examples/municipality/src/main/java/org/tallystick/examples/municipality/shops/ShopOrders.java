@@ -151,9 +151,7 @@ final class ShopOrders {
     }
 
     private Version<Business> inBusiness(AccountId account) {
-        return town.shop(account)
-                .filter(shop -> shop.value().successor().isEmpty())
-                .orElseThrow(() -> Operation.refusal("NoRegistration"));
+        return town.shopInBusiness(account).orElseThrow(() -> Operation.refusal("NoRegistration"));
     }
 
     private List<SchemeView> schemesOf(AccountId shop) {

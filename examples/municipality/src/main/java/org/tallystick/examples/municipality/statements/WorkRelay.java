@@ -141,6 +141,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         Kit kit = organisation.kit();
         Party party = organisation.partyOf(request);
         Operation.require(party.isOutside() || Organisation.STAFF.accepts(kit, request.caller()), "NotInFunction");
+        organisation.requireNotSuspended(party);
         Operation.require(signed.signer().equals(request.caller()) && kit.isSigned(signed, call), "WrongSignature");
         return party;
     }

@@ -54,7 +54,7 @@ final class SupplierIntake {
         Party party = organisation.partyOf(request);
         Particulars next = ParticularsInput.checked(wish.particulars());
         Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.refusal("NotFound"));
-        Operation.require(suppliers.row(party).orElseThrow().suspended().isEmpty(), "SupplierSuspended");
+        organisation.requireNotSuspended(party);
         Operation.require(!next.equals(present.value().particulars()), "NothingToDo");
         requireVatNumberKept(present.value(), next);
         inTurn(() -> {

@@ -76,7 +76,8 @@ public final class BenchTerms {
                                 offer.terms().hash())));
     }
 
-    static SendSupplierWord word(BenchRegion region, AccountId key, PartyAct act) {
+    /** An act that an outside supplier has signed. */
+    public static SendSupplierWord word(BenchRegion region, AccountId key, PartyAct act) {
         return new SendSupplierWord(
                 region.sign(key, (number, end, submitter) -> new SupplierWord(act, number, end, submitter)));
     }

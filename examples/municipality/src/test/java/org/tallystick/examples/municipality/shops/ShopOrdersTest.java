@@ -1,13 +1,16 @@
 package org.tallystick.examples.municipality.shops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.Signed;
 import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
@@ -20,8 +23,13 @@ import org.tallystick.examples.municipality.BenchPeople;
 import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.bench.BenchKit;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
+import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
+import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
@@ -40,6 +48,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 
 /** Also how {@link ShopNotes} words these orders, and what {@link ShopViews} shows after them. */
 class ShopOrdersTest {
@@ -189,6 +198,55 @@ class ShopOrdersTest {
         assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
         assertThat(town.query(new AdmissionOf(scheme, succession.shop())).admitted())
                 .isTrue();
+    }
+
+    @Test
+    void aReplacedCodeIsNoShopEvenAsTheKeyOfAPhone() {
+        town.call(shop, new AskQuestion("When are we paid?"));
+        town.carryOut(succession(DETAILS));
+        AccountId phone = people.phone(people.family("Finder", scheme).letter());
+
+        town.call(phone, new MovePhone(shop, Bytes.utf8("sealed")));
+
+        assertThat(town.call(shop, new MyRequests()).questions()).isEmpty();
+        assertThat(town.call(shop, new OwnPayouts()).toString()).doesNotContain(DETAILS.iban());
+    }
+
+    private RegisterShop registrationWith(Signed<OrganisationChoice> choice) {
+        return new RegisterShop(DETAILS, Optional.empty(), Optional.of(choice));
+    }
+
+    private Signed<OrganisationChoice> choice(AccountId signer, Instant validUntil) {
+        return town.sign(
+                signer, new OrganisationChoice(BenchKit.TOWN, town.nextNumber(), validUntil, Optional.empty()));
+    }
+
+    @Test
+    void aStrangersBadChoiceCostsTheTownNoTransaction() {
+        AccountId stranger = town.account("stranger");
+        Signed<OrganisationChoice> good = choice(stranger, town.now().plusSeconds(60));
+        Signed<OrganisationChoice> late = choice(stranger, town.now().minusSeconds(1));
+        Signed<OrganisationChoice> forged =
+                new Signed<>(good.ledger(), good.contract(), good.statement(), stranger, late.signatures());
+        long height = town.height();
+
+        Throwable ofForged = catchThrowable(() -> town.call(stranger, registrationWith(forged)));
+        Throwable ofLate = catchThrowable(() -> town.call(stranger, registrationWith(late)));
+
+        assertThat(town.height()).isEqualTo(height);
+        assertThat(ofForged).hasMessage("WrongSignature");
+        assertThat(ofLate).hasMessage("RequestExpired");
+    }
+
+    @Test
+    void aChoiceThatOnlyTheLedgerRejectsCannotBeSentAgainAndAgain() {
+        AccountId stranger = town.account("stranger");
+        Signed<OrganisationChoice> used = choice(stranger, town.now().plusSeconds(3_600));
+        town.send(shop, new ChooseOrganisation(used));
+
+        town.call(stranger, registrationWith(used));
+
+        BenchTown.assertRefused("AlreadyRegistered", () -> town.call(stranger, registrationWith(used)));
     }
 
     @Test

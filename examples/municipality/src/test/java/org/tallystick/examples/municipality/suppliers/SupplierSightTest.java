@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Operation;
+import org.tallystick.contracts.agreement.TermsRecords.DeclineTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
@@ -167,11 +168,19 @@ class SupplierSightTest {
     @Test
     void aSuspendedSupplierReadsAndCannotSign() {
         bill(gardener, "Anna");
+        List<Hash> works = state(gardener, "Cor");
         WorkBatch batch = gardener.call(tenHoursOf("Bram")).batches().get(0);
+        DeclineTerms decline = new DeclineTerms(gardener.party(), agreement, 2, Hash.ZERO);
 
         town.call(town.manager(), new SuspendOutsider(gardener.party()));
+        long height = region.bench().nextHeight();
 
         town.refuses("SupplierSuspended", gardener.key(), signed(gardener.key(), batch));
+        town.refuses("SupplierSuspended", gardener.key(), verdict(gardener.key(), WorkDecision.WITHDRAW, works));
+        town.refuses("SupplierSuspended", gardener.key(), BenchTerms.word(region, gardener.key(), decline));
+        assertThat(region.bench().nextHeight())
+                .as("the thief of its code costs the host no transaction")
+                .isEqualTo(height);
         assertThat(gardener.call(INVOICES).invoices()).hasSize(1);
     }
 
