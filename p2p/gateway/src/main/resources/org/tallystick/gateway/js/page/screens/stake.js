@@ -204,7 +204,7 @@ function stakeForm({ candidates }, account) {
     secondaryButton(t('stake.claim'), result, async () => call('Claim')),
     secondaryButton(t('stake.withdraw'), result, async () => call('Withdraw')),
   );
-  return [withAmount, withoutAmount, result];
+  return [el('h3', t('stake.change')), withAmount, withoutAmount, result];
 }
 
 async function ownCard() {
