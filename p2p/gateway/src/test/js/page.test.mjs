@@ -13,6 +13,7 @@ const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await impo
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
+const { ABSENT, show } = await import('#gateway/js/page/values.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
@@ -134,4 +135,14 @@ test('only the operator of a candidate is shown its commission', () => {
   const candidates = [{ operator: 'aa', commission: '17' }];
   assert.equal(commissionOf('aa', candidates), '17');
   assert.equal(commissionOf('bb', candidates), '0');
+});
+
+test('a record whose field `length` is 0 does not pass for an empty value', () => {
+  const length = { name: 'length', type: 'int', unit: 'measure: METRES=m' };
+  const types = { Size: [length, { name: 'measure', type: 'Measure' }], Measure: ['METRES'] };
+  const schema = { ...builtInSchema('token-1.json'), types };
+
+  assert.equal(show(schema, { type: 'Size' }, { length: 0, measure: 'METRES' }), '0 m');
+  assert.equal(show(schema, { type: 'list' }, []), ABSENT);
+  assert.equal(show(schema, { type: 'text' }, ''), ABSENT);
 });

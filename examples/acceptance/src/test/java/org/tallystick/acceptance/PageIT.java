@@ -389,6 +389,7 @@ class PageIT extends InBrowser {
         press(page, "Check this yourself");
         see(page, "It starts from your checkpoint");
 
+        page.route("**/preview*", Route::abort); // a proposal without a preview hides none, and can be opposed
         go(page, "governance");
         see(page, "It can be called off until");
         press(page, "Oppose");

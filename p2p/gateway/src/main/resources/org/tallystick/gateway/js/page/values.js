@@ -88,7 +88,8 @@ export function show(schema, type, value, options = {}) {
     return t('common.everywhere');
   }
   const isInherited = typeof value === 'function'; // as an absent field named `valueOf` is
-  if (value == null || value.length === 0 || isInherited) {
+  const isEmpty = value === '' || (Array.isArray(value) && value.length === 0); // a record can have a field `length`
+  if (value == null || isEmpty || isInherited) {
     return ABSENT;
   }
   switch (type.type) {

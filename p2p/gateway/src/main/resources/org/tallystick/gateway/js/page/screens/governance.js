@@ -2,7 +2,7 @@
 import { LedgerError, decodeCall, fromHex } from '../../../tallystick.js';
 import { language } from '../../../words.js';
 import { accountLink } from '../account-names.js';
-import { actionButton, live, output, refresh, secondaryButton } from '../actions.js';
+import { actionButton, live, output, problem, refresh, secondaryButton } from '../actions.js';
 import { card, disclosure, el, facts, lines, link, note } from '../elements.js';
 import { duration, number, time } from '../formats.js';
 import { send } from '../forms.js';
@@ -35,6 +35,7 @@ import { ABSENT, accountLinks, fields, sentence } from '../values.js';
  * @property {string[]} warnings
  * @property {ReleaseReview[]} releases
  * @property {{path: string, before?: string, after?: string}[]} changes of the state, as Java prints records
+ * @property {LedgerError} [failure] why the gateway has given no preview
  */
 
 /**
@@ -43,6 +44,15 @@ import { ABSENT, accountLinks, fields, sentence } from '../values.js';
  */
 function readPreview(id) {
   return read(`proposals/${id}/preview`, { language });
+}
+
+/**
+ * One proposal without a preview must not hide the others, and can still be opposed.
+ * @param {LedgerError} failure
+ * @returns {Preview}
+ */
+function missingPreview(failure) {
+  return { warnings: [], releases: [], changes: [], failure };
 }
 
 /**
@@ -73,7 +83,7 @@ async function checkAsSeen({ id, proposal }, seen) {
   if (!isSameJson(proof.call.value?.proposal?.calls, proposal.calls)) {
     throw new LedgerError('BAD_PROOF', 'the proposal has other calls');
   }
-  if (!isSameJson(startingPointOf(current), startingPointOf(seen))) {
+  if (seen.failure || !isSameJson(startingPointOf(current), startingPointOf(seen))) {
     throw new LedgerError('CHANGED');
   }
 }
@@ -179,13 +189,14 @@ function proposedCall(call, preview, result) {
  */
 async function proposalCard(open, threshold, result) {
   const { reason, atHeight } = open.proposal;
-  const preview = await readPreview(open.id);
+  const preview = await readPreview(open.id).catch(missingPreview);
   const calls = await Promise.all(open.proposal.calls.map(decodeProposed));
   return card(
     phrase('proposal.title', { proposer: accountLink(open.approvals[0]) }),
     calls.map((call) => proposedCall(call, preview, result)),
     reason && el('p', el('q', el('bdi', reason))),
     Number(atHeight) > 0 && el('p', phrase('proposal.fromBlock', { height: number(atHeight) })),
+    preview.failure && problem(preview.failure),
     preview.obstacle && note('bad', phrase('proposal.obstacle', { obstacle: preview.obstacle })),
     preview.warnings.map((warning) => note('warn', el('span', { lang: 'en' }, warning))),
     disclosure(t('common.details'), lines(calls.map(fields))),
