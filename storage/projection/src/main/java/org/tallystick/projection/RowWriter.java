@@ -188,20 +188,34 @@ final class RowWriter {
         List<List<Object>> values = batch.stream().map(Pending::values).toList();
         Savepoint before = sql.connection().setSavepoint();
         Optional<SQLException> rejection = Optional.empty();
+        boolean arePuts = batch.get(0).change().put().isPresent();
         try {
-            if (batch.get(0).change().put().isPresent()) {
+            if (arePuts) {
                 sql.upsert(table.name(), table.columnNames(), values);
             } else {
                 sql.batch("delete from " + table.name() + " where row_key = ?", values);
             }
         } catch (SQLException e) {
-            if (!SqlFaults.canBeOfOneRow(e)) {
+            boolean isInDoubt = SqlFaults.canBeOfAStatementOrARow(e);
+            if (!isInDoubt && !SqlFaults.canBeOfOneRow(e)) {
                 throw e;
             }
             sql.connection().rollback(before);
+            if (isInDoubt) {
+                writeNoRow(table, arePuts);
+            }
             rejection = Optional.of(e);
         }
         sql.connection().releaseSavepoint(before);
         return rejection;
+    }
+
+    /** Throws if the table takes no put, or no removal, whatever the row. */
+    private void writeNoRow(SqlTable table, boolean asPut) throws SQLException {
+        if (asPut) {
+            sql.upsertNothing(table.name(), table.columnNames());
+        } else {
+            sql.execute("delete from " + table.name() + " where row_key is null");
+        }
     }
 }

@@ -18,6 +18,9 @@ final class SqlFaults {
     /** H2's states for a value that a function does not take, a trigger's exception, and a subquery with several rows. */
     private static final Pattern OF_A_ROW_IN_H2 = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
 
+    /** Unsupported features, rights, names and syntax. A trigger that parses a value, or guards a row, raises these too. */
+    private static final Pattern OF_A_STATEMENT = Pattern.compile("(?!42P05)(0A|28|3[DF]|42).*|55000");
+
     /** An undefined table and an undefined column in PostgreSQL, and either in H2. */
     private static final Pattern MISSING_OBJECT = Pattern.compile("42P01|42703|42S.*");
 
@@ -30,6 +33,11 @@ final class SqlFaults {
         String state = stateOf(fault);
         return !OF_THE_DATABASE.matcher(state).matches()
                 || OF_A_ROW_IN_H2.matcher(state).matches();
+    }
+
+    /** Whether a failure is that of one row if the same statement succeeds without rows. */
+    static boolean canBeOfAStatementOrARow(SQLException fault) {
+        return OF_A_STATEMENT.matcher(stateOf(fault)).matches();
     }
 
     /** A text that quotes no value and no address. */

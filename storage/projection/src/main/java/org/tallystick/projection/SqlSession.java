@@ -227,10 +227,19 @@ final class SqlSession implements AutoCloseable {
         batch(upsertStatement(table, columns, 1), rows.subList(grouped, rows.size()));
     }
 
+    /** Needs the same table, columns and rights as {@link #upsert}, and changes no row. */
+    void upsertNothing(String table, List<String> columns) throws SQLException {
+        String noRows = " select " + String.join(", ", columns) + " from " + table + " where false";
+        execute(upsertStatement(table, columns, noRows));
+    }
+
     private String upsertStatement(String table, List<String> columns, int rows) {
-        String into = " into " + table + " (" + String.join(", ", columns) + ")";
         String row = "(" + String.join(", ", Collections.nCopies(columns.size(), "?")) + ")";
-        String values = " values " + String.join(", ", Collections.nCopies(rows, row));
+        return upsertStatement(table, columns, " values " + String.join(", ", Collections.nCopies(rows, row)));
+    }
+
+    private String upsertStatement(String table, List<String> columns, String values) {
+        String into = " into " + table + " (" + String.join(", ", columns) + ")";
         if (!postgres) {
             return "merge" + into + " key (" + columns.get(0) + ")" + values;
         }

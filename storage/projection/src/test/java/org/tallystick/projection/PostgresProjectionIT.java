@@ -147,6 +147,28 @@ class PostgresProjectionIT extends ProjectionContract {
     }
 
     @Test
+    void aTriggerThatFailsForOneRowWithAStateOfRightsOrSyntaxStopsNoOtherRow() throws Exception {
+        try (Ledger ledger = open()) {
+            inStep(ledger);
+            sql("create function search() returns trigger language plpgsql as 'begin"
+                    + " if new.id = 1 then raise insufficient_privilege; end if;"
+                    + " perform to_tsquery(new.note); return new; end';"
+                    + " create trigger search before insert on ledger_grants_given"
+                    + " for each row execute function search()");
+            Town.decide(ledger, Town.grant(1, 1, "a"), Town.grant(2, 1, "b"), Town.grant(3, 1, "c &"));
+            inStep(ledger);
+
+            assertThat(sql("select id from ledger_grants_given")).containsExactly("2");
+            assertThat(sql("select sql_state from ledger_rejected")).containsExactlyInAnyOrder("42501", "42601");
+
+            sql("revoke update on ledger_grants_given from town");
+            Town.call(ledger, Town.grant(4, 1, "d"));
+            awaitHealth(ledger, "access denied");
+            assertThat(sql("select 1 from ledger_rejected")).hasSize(2);
+        }
+    }
+
+    @Test
     void aDerivedRowThatAPolicyOrATriggerKeepsHoldsBackTheReceipt() throws Exception {
         InMemoryAttachments files = new InMemoryAttachments();
         sql("create table children (bill varchar collate \"nl-x-icu\")");

@@ -3,10 +3,13 @@ package org.tallystick.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.h2.api.Trigger;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.model.Bytes;
@@ -73,6 +76,29 @@ class RowWriterTest extends ShelterTables {
     private void retryWithoutTheSchema() throws SQLException {
         sql.commit();
         new RowWriter(sql, SqlCatalog.prepare(sql, List.of()), rejected, () -> false).retryRejected();
+    }
+
+    /** Rejects the animal 2 with the state of a missing right. */
+    public static final class Doorkeeper implements Trigger {
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
+            if (Arrays.asList(after).contains(2L)) {
+                throw new SQLException("not this one", "42501");
+            }
+        }
+    }
+
+    @Test
+    void aStateOfRightsIsBlamedOnARowIfTheStatementWorksWithoutRows() throws Exception {
+        sql.execute("create trigger door before insert on " + TABLE + " for each row call '"
+                + Doorkeeper.class.getName() + "'");
+        put(2, DOG);
+        put(3, DOG);
+
+        rows.flush();
+
+        assertThat(ids()).containsExactly(3L);
+        assertThat(rejected.counts()).isEqualTo(Map.of(TABLE, 1L));
     }
 
     @Test
