@@ -19,6 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.api.FinalEvent.Position;
@@ -30,6 +31,9 @@ final class JdbcListenerPositions implements ListenerPositions {
             + " block_height bigint not null, event_index integer not null, block_hash varchar(64),"
             + " block_time_ms bigint not null, scanned_height bigint, scanned_hash varchar(64),"
             + " primary key (chain_id, listener))";
+
+    /** Fails if the table is missing, or the transaction has been aborted. */
+    private static final String PROBE = "select 1 from listener_positions where 1 = 0";
 
     /** PostgreSQL's state for each statement that follows a failed one in a transaction. */
     private static final String ABORTED = "25P02";
@@ -98,7 +102,7 @@ final class JdbcListenerPositions implements ListenerPositions {
             return;
         }
         try {
-            transactions.executeWithoutResult(status -> sql.execute("select 1 from listener_positions where 1 = 0"));
+            transactions.executeWithoutResult(status -> sql.execute(PROBE));
         } catch (
                 BadSqlGrammarException
                         e) { // created only when missing, as the user may lack the right to create tables
@@ -109,9 +113,8 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     @Override
     public boolean advance(String listener, Cursor from, Cursor next, Runnable work) {
-        Runnable guarded = needSavepoints.contains(listener) ? () -> withSavepoints(work) : work;
         try {
-            return attempt(listener, from, next, guarded);
+            return attempt(listener, from, next, work);
         } catch (RuntimeException e) {
             if (!wasAborted(e)) {
                 throw e;
@@ -128,10 +131,14 @@ final class JdbcListenerPositions implements ListenerPositions {
             if (!stored.equals(Optional.of(from.handled()))) {
                 return false;
             }
+            if (needSavepoints.contains(listener)) {
+                useSavepoints();
+            }
             work.run();
             // Saving comes last because it fails if the work has aborted the transaction. A commit would not report
             // that.
             save(listener, next);
+            checkAfterCallbacks();
             return true;
         });
         return Boolean.TRUE.equals(advanced);
@@ -146,10 +153,27 @@ final class JdbcListenerPositions implements ListenerPositions {
         return false;
     }
 
-    /** Makes a failed statement undo only itself, as in other databases. Savepoints cost, so only listeners that need them get them. */
-    private void withSavepoints(Runnable work) {
+    /** Callbacks that the work has registered run between the saving and the commit, and can abort the transaction too. */
+    private void checkAfterCallbacks() {
+        if (TransactionSynchronizationManager.isSynchronizationActive()
+                && !TransactionSynchronizationManager.getSynchronizations().isEmpty()) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(
+                        boolean readOnly) { // the last: none has a later order, or was registered later
+                    sql.execute(PROBE);
+                }
+            });
+        }
+    }
+
+    /**
+     * Makes a failed statement undo only itself until the transaction ends, as in other databases. Savepoints cost, so only
+     * listeners that need them get them.
+     */
+    private void useSavepoints() {
         sql.execute((ConnectionCallback<Void>) connection -> {
-            Autosave.during(work, connection);
+            Autosave.untilCompletion(connection);
             return null;
         });
     }
@@ -211,15 +235,16 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     /** A class of its own, as a host need not have PostgreSQL's driver. */
     private static final class Autosave {
-        static void during(Runnable work, Connection connection) throws SQLException {
+        static void untilCompletion(Connection connection) throws SQLException {
             PGConnection postgres = connection.unwrap(PGConnection.class);
             AutoSave before = postgres.getAutosave();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCompletion() {
+                    postgres.setAutosave(before);
+                }
+            });
             postgres.setAutosave(AutoSave.ALWAYS);
-            try {
-                work.run();
-            } finally {
-                postgres.setAutosave(before);
-            }
         }
     }
 }

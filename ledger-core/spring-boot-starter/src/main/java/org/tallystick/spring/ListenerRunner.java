@@ -97,7 +97,7 @@ final class ListenerRunner implements Runnable {
                         follow(from.get());
                     }
                 }
-            } catch (RuntimeException | MalformedException | Error e) {
+            } catch (Exception | Error e) { // a callback of a transaction can throw what it does not declare
                 surroundings.warnings().report(name, describe(e));
                 LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, SafeText.thrown(e));
                 pause(TimeUnit.SECONDS.toMillis(pauseSeconds));

@@ -35,6 +35,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
@@ -158,6 +160,29 @@ class SpringOnPostgresIT {
     void aListenerThatCatchesADuplicateKeyGoesOnWithAllThatItHasWritten() throws SQLException {
         Town.sql(database, "create table notes (number bigint primary key)");
         host().withBean(Tolerant.class).run(context -> {
+            ring(context, 1, 2, 3);
+
+            awaitNotes(database, 0L, 1L, 2L, 3L);
+        });
+    }
+
+    /** Does the work of {@link Tolerant} just before the commit, as a {@code @TransactionalEventListener} of that phase would. */
+    record Deferring(JdbcTemplate sql) {
+        @LedgerEventListener("deferring")
+        void note(Bell.Rung rung) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    new Tolerant(sql).note(rung);
+                }
+            });
+        }
+    }
+
+    @Test
+    void aCallbackThatCatchesADuplicateKeyBeforeTheCommitGoesOnToo() throws SQLException {
+        Town.sql(database, "create table notes (number bigint primary key)");
+        host().withBean(Deferring.class).run(context -> {
             ring(context, 1, 2, 3);
 
             awaitNotes(database, 0L, 1L, 2L, 3L);

@@ -6,6 +6,7 @@ import static org.tallystick.spring.Hosts.awaitHealth;
 import static org.tallystick.spring.Hosts.awaitNotes;
 import static org.tallystick.spring.Hosts.ring;
 
+import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
@@ -47,6 +48,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
@@ -107,6 +110,36 @@ class WrappedBeansTest {
 
                     awaitNotes(database, 1L, 2L);
                 });
+    }
+
+    /** After its first commit a callback throws a checked exception, as Kotlin and Lombok allow. */
+    record Mailer(JdbcTemplate sql) {
+        @LedgerEventListener("mailer")
+        void note(Bell.Rung rung) {
+            sql.update("insert into notes values (?)", rung.number());
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    if (rung.number() == 1) {
+                        Mailer.<RuntimeException>throwUndeclared(new IOException("no mail server"));
+                    }
+                }
+            });
+        }
+
+        @SuppressWarnings("unchecked")
+        private static <E extends Exception> void throwUndeclared(Exception checked) throws E {
+            throw (E) checked;
+        }
+    }
+
+    @Test
+    void aCheckedExceptionOfATransactionsCallbackDoesNotEndTheListener() {
+        host().withBean(Mailer.class).run(context -> {
+            ring(context, 1, 2);
+
+            awaitNotes(database, 1L, 2L);
+        });
     }
 
     /** Reads a list within its transaction. */
