@@ -97,6 +97,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
         String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
             tenants.files().forgetVotes(leaving); // the receiver may have cast later ones
+            tenants.files().declareCopyLost(leaving);
             takeBack(slot, leaving);
             return;
         }

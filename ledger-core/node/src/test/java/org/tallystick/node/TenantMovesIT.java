@@ -25,7 +25,10 @@ import org.tallystick.contract.Personal;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract.Propose;
@@ -33,6 +36,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.node.LedgerTemplate.Role;
 import org.tallystick.node.NodeHost.State;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -269,6 +273,35 @@ class TenantMovesIT {
 
         assertThat(one.write("lost")).isGreaterThan(before);
         assertThat(ofOldJournal).doesNotExist();
+    }
+
+    @Test
+    void receiptsNameTheCopyOfTheAttachmentsThatALostReceiverMayHave() throws IOException {
+        found("copied", one);
+        AccountClient before = one.settings.client(one.running("copied"));
+        List<PublicKey> holders = List.of(one.running("copied").nodeId().key());
+        before.call(new SetClass(new DataClass("us", "post"), 1, 0, holders))
+                .join()
+                .resultOrThrow();
+        Letters.Send send = new Letters.Send(Attachment.of(new Letters.Letter("private")));
+        Hash letter = before.call(send).join().resultOrThrow();
+        one.killedWith("copied", record -> record.in(Stage.LEAVING, 1, new HostRef("gone", addressOf(two))));
+        one.start();
+        one.host.configure("copied", Map.of("declare-loss", lossCodeOf("copied")));
+        Ledger ledger = one.running("copied");
+        assertThat(ledger.attachments().usage().count()).isOne();
+
+        long order = one.settings
+                .client(ledger)
+                .call(new Erase(List.of(letter)))
+                .join()
+                .resultOrThrow();
+
+        ErasureReceipt receipt = patiently()
+                .until(
+                        () -> ledger.query(new ReceiptOf(order)).join().orElseThrow(),
+                        found -> found.missing().isEmpty());
+        assertThat(receipt.withLoss()).hasSize(1);
     }
 
     private static String lossCodeOf(String name) {

@@ -73,8 +73,11 @@ record HolderStore(
         Optional<StoreLoss> lostFiles = lossOfFiles(ring.label(), recorded, witness);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
+        }
+        if (lostFiles.isPresent() || found.containsKey(AttachmentStore.COPY_LOST)) {
             log.restart();
             ring.relabel(StoreLabel.afterLoss(owner, setup.salts()));
+            volume.delete(List.of(AttachmentStore.COPY_LOST));
         } else {
             restartLogIfLost(log, ring.label(), witness, declared);
         }

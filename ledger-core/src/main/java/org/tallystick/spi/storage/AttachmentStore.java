@@ -11,6 +11,12 @@ import java.util.Map;
  * of a-z, 0-9 and -.
  */
 public interface AttachmentStore {
+    /**
+     * A file of this name, made while the node is closed, declares that a copy of the store and its vault has gone astray. The node
+     * keeps its attachments, signs the loss on the ledger, and removes the file.
+     */
+    String COPY_LOST = "copy-lost";
+
     /** Writes the bytes of a file. */
     @FunctionalInterface
     interface FileContent {

@@ -29,6 +29,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
@@ -220,6 +221,17 @@ class HolderStoreTest {
         start(onLedger.lossCode());
         start();
         assertThat(declarations).isEqualTo(1);
+    }
+
+    @Test
+    void aCopyThatHasGoneAstrayIsSignedAsALossOnceAndCostsNoAttachment() throws IOException {
+        volume.files.put(AttachmentStore.COPY_LOST, new byte[0]);
+
+        start();
+        start();
+
+        assertThat(declarations).isEqualTo(1);
+        assertThat(running.files().verify(held)).isTrue();
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -26,6 +27,7 @@ public record TenantFiles(Path home) {
     /** The root key of its attachments. */
     public static final String VAULT = "vault";
 
+    private static final String ATTACHMENTS = "attachments";
     private static final String NOT_ALONE = "not-alone";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
@@ -143,6 +145,14 @@ public record TenantFiles(Path home) {
         if (Files.exists(votes)) {
             FileTrees.rename(votes, aside);
             FileTrees.delete(aside);
+        }
+    }
+
+    /** Makes later receipts of a closed tenant say that a readable copy of its attachments may be elsewhere. */
+    public void declareCopyLost(TenantRecord tenant) throws IOException {
+        Path attachments = of(tenant.name()).resolve(ATTACHMENTS);
+        if (Files.isDirectory(attachments)) {
+            FileTrees.write(attachments.resolve(AttachmentStore.COPY_LOST), "");
         }
     }
 
