@@ -119,9 +119,10 @@ final class HolderDuties {
         return tasks.stream().flatMap(task -> task.problem().stream()).toList();
     }
 
-    /** Copies that are missing here or elsewhere. */
+    /** Copies that are missing here or elsewhere, or that the ledger has lost track of. */
     List<String> warnings() {
-        return Stream.concat(replicator.warnings().stream(), auditor.findings().warnings().stream())
+        return Stream.of(replicator.warnings(), auditor.findings().warnings(), round.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 

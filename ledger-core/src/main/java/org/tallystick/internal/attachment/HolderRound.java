@@ -17,7 +17,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
  * Brings a node's files into line with the register. One round at a time, in these steps:
  *
  * <ol>
- *   <li>It starts over if the node's chain has been replaced.
+ *   <li>It starts over if the node's chain has been replaced, and notices a ledger that has been set back.
  *   <li>It carries out the orders that the node knows.
  *   <li>After an absence it checks in, carries out the orders that it has missed, and renews the lease.
  *   <li>It reads new entries.
@@ -42,6 +42,8 @@ final class HolderRound {
     private final LapsedDepositSweeper sweeper;
     private final CheckInSchedule checkIns;
     private List<String> holdsFor = List.of();
+    private boolean wasLedgerBehind;
+    private volatile int orphans; // the node's files, while no class names it
     private long reviewedAt; // in nanoseconds
 
     /** {@code consents} are the organisations for which the operator lets the node hold, beside its own. */
@@ -72,13 +74,14 @@ final class HolderRound {
         long absence = lease.lastAbsence();
         Duties duties = register.duties();
         boolean isInvited = duties.confirmed().isPresent();
+        boolean isRunning = link.isRunning();
+        noticeSetback(duties, isRunning);
         if (isInvited && runtime.nanoTime() - reviewedAt >= REVIEW_INTERVAL.toNanos()) {
             review();
         }
         boolean hasErasedAll = executor.carryOutUpTo(duties.totals().turns());
         boolean mustCheckIn = !lease.hasMadeUp(absence) || !holdsFor.equals(duties.holdsFor());
-        CompletableFuture<Void> checkedIn =
-                isInvited && mustCheckIn && link.isRunning() ? checkIn(absence) : Steps.done();
+        CompletableFuture<Void> checkedIn = isInvited && mustCheckIn && isRunning ? checkIn(absence) : Steps.done();
         return checkedIn
                 .thenCompose(step(done -> followEntries()))
                 .thenApply(done -> !hasErasedAll || scanner.hasMoreToRead(duties));
@@ -90,6 +93,33 @@ final class HolderRound {
         lease.noteAbsence();
         executor.startOver();
         scanner.startOver();
+    }
+
+    /** Between rounds the ledger has the store's present mark, unless it has lost the last check-ins, or one is overdue. */
+    private void noticeSetback(Duties duties, boolean isRunning) throws IOException {
+        boolean isInvited = duties.confirmed().isPresent();
+        StoreLabel label = files.label();
+        boolean isBehind =
+                isRunning && isInvited && !label.lossDeclared() && !label.mark().equals(duties.store());
+        if (isBehind && !wasLedgerBehind) {
+            sweeper.reprieve();
+        }
+        wasLedgerBehind = isBehind;
+        orphans = isRunning && !isInvited ? files.all().size() : 0;
+    }
+
+    /**
+     * Files that no receipt would cover. Those of a node that no class names are not destroyed, since its store of blocks may only
+     * be absent. For any thread.
+     */
+    List<String> warnings() {
+        int count = orphans;
+        if (count == 0) {
+            return sweeper.warnings();
+        }
+        return List.of("No class on the ledger names this node, but it has " + count + " attachments. Put back its"
+                + " store of blocks, or restore a later backup. Otherwise name it in SetClass again, and it destroys"
+                + " those that the ledger has lost.");
     }
 
     /** Notices a volume or vault that has gone, and a change of the organisations that the node holds for. */

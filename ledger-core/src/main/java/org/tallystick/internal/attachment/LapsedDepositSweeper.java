@@ -21,6 +21,9 @@ final class LapsedDepositSweeper {
     private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
+    /** The time that an operator has to notice a restore from the wrong backup. */
+    private static final Duration REPRIEVE = Duration.ofHours(1);
+
     /** A call that changes nothing. */
     private static final Confirm TIME_BLOCK = new Confirm(0, Hash.ZERO);
 
@@ -30,6 +33,8 @@ final class LapsedDepositSweeper {
     private final SealedFiles files;
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
+    private long reprieveEndsAt; // in nanoseconds
+    private volatile int reprieved; // the files that the last round would otherwise have erased
 
     LapsedDepositSweeper(
             AttachmentLink link,
@@ -43,6 +48,23 @@ final class LapsedDepositSweeper {
         this.files = files;
         this.unnamed = unnamed;
         this.timeBlocks = new CallAllowance(TIME_BLOCKS_AT_ONCE, TIME_BLOCK_INTERVAL, runtime::nanoTime);
+        this.reprieveEndsAt = runtime.nanoTime();
+    }
+
+    /** Erases nothing for an hour: the ledger may have lost the entries of some files, and a later backup may still have them. */
+    void reprieve() {
+        reprieveEndsAt = runtime.nanoTime() + REPRIEVE.toNanos();
+    }
+
+    /** For any thread. */
+    List<String> warnings() {
+        int count = reprieved;
+        return count == 0
+                ? List.of()
+                : List.of("The ledger seems to have been set back, and does not name " + count
+                        + " of this node's attachments."
+                        + " They are destroyed within an hour, or at the next start. To keep them, stop the node now"
+                        + " and restore a later backup.");
     }
 
     /** Only while the node is current and has read all entries. */
@@ -51,6 +73,7 @@ final class LapsedDepositSweeper {
         long blockTime = link.head().timestamp().toEpochMilli();
         List<Hash> lapsed = new ArrayList<>();
         boolean needsLaterBlock = false;
+        boolean isReprieved = runtime.nanoTime() - reprieveEndsAt < 0;
         for (Hash commitment : unnamed.all()) {
             long validUntil = files.find(commitment).map(SealedFile::validUntil).orElse(0L);
             if (validUntil >= overdueBefore) {
@@ -64,8 +87,11 @@ final class LapsedDepositSweeper {
                 unnamed.remove(commitment);
             }
         }
-        files.erase(lapsed);
-        lapsed.forEach(unnamed::remove);
+        reprieved = isReprieved ? lapsed.size() : 0;
+        if (!isReprieved) {
+            files.erase(lapsed);
+            lapsed.forEach(unnamed::remove);
+        }
         if (needsLaterBlock && timeBlocks.tryTake()) {
             return register.call(TIME_BLOCK).thenCompose(block -> runtime.delay(PAUSE_AFTER_TIME_BLOCK));
         }

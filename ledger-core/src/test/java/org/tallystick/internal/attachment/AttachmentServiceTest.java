@@ -231,4 +231,37 @@ class AttachmentServiceTest {
         assertThat(service.usage().count()).isOne();
         assertThat(disk.files.keySet()).noneMatch(name -> name.startsWith(ChunkSpool.PREFIX));
     }
+
+    private void loseTheEntryOfAnOldFile() throws Exception {
+        assertThat(new Offerer().offer(1)).isCompleted();
+        link.loseHistory();
+        link.clock = ScriptedLink.NOW.plus(Duration.ofDays(1));
+        link.blockTime = link.clock;
+    }
+
+    @Test
+    void afterASetbackFilesWithoutAnEntryAreReportedForAnHourAndOnlyThenDestroyed() throws Exception {
+        loseTheEntryOfAnOldFile();
+
+        time.pass(Duration.ofMinutes(59));
+        assertThat(service.usage().count()).isOne();
+        assertThat(service.warnings()).singleElement().asString().contains("1 of", "restore a later backup");
+
+        time.pass(Duration.ofMinutes(2));
+        assertThat(service.usage().count()).isZero();
+        assertThat(service.warnings()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatNoClassNamesAnyMoreReportsItsFilesAndItsHourBeginsWhenOneDoes() throws Exception {
+        loseTheEntryOfAnOldFile();
+        link.isInvited = false;
+
+        time.pass(Duration.ofMinutes(61));
+        assertThat(service.warnings()).singleElement().asString().contains("No class", "has 1 attachments");
+
+        link.invite();
+        time.pass(Duration.ofMinutes(1));
+        assertThat(service.warnings()).singleElement().asString().contains("within an hour");
+    }
 }

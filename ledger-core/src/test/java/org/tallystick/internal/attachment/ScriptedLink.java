@@ -105,6 +105,7 @@ final class ScriptedLink implements AttachmentLink {
     void loseHistory() {
         blocks.subList(1, blocks.size()).clear();
         orders.clear();
+        lastCheckIn = new CheckIn(StoreMark.NONE, false, List.of());
         confirmed = 0;
     }
 
