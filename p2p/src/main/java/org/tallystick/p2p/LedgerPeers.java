@@ -41,6 +41,7 @@ final class LedgerPeers {
     private final AddressBook book;
     private final PeerSearch search;
     private final RecentRejections rejections;
+    private final PeerLog log;
     private final PeerReputation penalties;
     private final Gossip gossip;
     private final Relays relays;
@@ -62,7 +63,8 @@ final class LedgerPeers {
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
         this.book = new AddressBook(port.limits().maxAddresses(), this::onForgotten);
         this.search = new PeerSearch(port, this, book);
-        this.rejections = new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis);
+        this.rejections = new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io::now);
+        this.log = new PeerLog(LOG, io::now);
         this.penalties = new PeerReputation(port.timings().ban());
         this.gossip = new Gossip(io, port, peers, this.listener);
         this.relays = new Relays(io, context.runtime(), peers, this.listener);
@@ -184,7 +186,7 @@ final class LedgerPeers {
         if (!penalties.add(peer, points, io.now())) {
             return;
         }
-        LOG.warn("{}: {} is banned: {}", name, peer.shortHex(), SafeText.line(reason));
+        log.warn(peers.isEssential(peer), "{}: {} is banned: {}", name, peer.shortHex(), SafeText.line(reason));
         PeerChannel channel = peers.get(peer);
         if (channel != null) {
             channel.end(DisconnectReason.BANNED, reason);
@@ -211,7 +213,8 @@ final class LedgerPeers {
         noteHostOf(channel);
         search.onUp(channel);
         rejections.onConnected(channel.link(), peer);
-        LOG.info(
+        log.info(
+                peers.isEssential(peer),
                 "{}: connected with {} at {}, {}",
                 name,
                 peer.shortHex(),
@@ -261,7 +264,12 @@ final class LedgerPeers {
             gossip.onDown(channel);
             relays.onDown(channel);
             exchange.onDown(channel);
-            LOG.info("{}: no longer connected with {}: {}", name, channel.peer().shortHex(), ending.describe());
+            log.info(
+                    peers.isEssential(channel.peer()),
+                    "{}: no longer connected with {}: {}",
+                    name,
+                    channel.peer().shortHex(),
+                    ending.describe());
         }
         if (ending.isRejection() && channel.link().isUp()) { // the port notes the end of a link
             rejections.note(channel.link(), channel.peer(), ending);

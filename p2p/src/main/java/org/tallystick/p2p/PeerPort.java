@@ -62,7 +62,7 @@ public final class PeerPort implements AutoCloseable {
         key = portKey.publicKey();
         io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed());
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
-        rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis);
+        rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, runtime::nanoTime);
         sockets = new Ports(io, settings, tls);
         parts = new PortParts(
                 io,

@@ -22,6 +22,7 @@ final class RecentRejections {
     private static final int KEPT = 32;
     private static final int MAX_LOGGED = 256;
 
+    private final PeerLog log;
     private final String owner;
     private final KnownHosts members;
     private final LongSupplier wallClock;
@@ -38,7 +39,8 @@ final class RecentRejections {
             };
 
     /** {@code owner} begins each line in the log. */
-    RecentRejections(String owner, KnownHosts members, LongSupplier wallClock) {
+    RecentRejections(String owner, KnownHosts members, LongSupplier wallClock, LongSupplier nanoTime) {
+        this.log = new PeerLog(LOG, nanoTime);
         this.owner = owner;
         this.members = members;
         this.wallClock = wallClock;
@@ -54,7 +56,8 @@ final class RecentRejections {
                 ending.code(),
                 ending.text());
         boolean first;
-        Deque<ConnectionRejection> last = members.contains(link.remote().getAddress()) ? ofMembers : ofStrangers;
+        boolean isOfMember = members.contains(link.remote().getAddress());
+        Deque<ConnectionRejection> last = isOfMember ? ofMembers : ofStrangers;
         synchronized (lock) {
             if (last.size() == KEPT) {
                 last.removeFirst();
@@ -66,7 +69,7 @@ final class RecentRejections {
         String format = rejection.byUs() ? "{}: rejected {} at {}: {}, {}" : "{}: rejected by {} at {}: {}, {}";
         String peer = rejection.peer().map(id -> id.shortHex()).orElse("a peer");
         if (first) {
-            LOG.warn(format, owner, peer, rejection.address(), rejection.code(), rejection.text());
+            log.warn(isOfMember, format, owner, peer, rejection.address(), rejection.code(), rejection.text());
         } else {
             LOG.debug(format, owner, peer, rejection.address(), rejection.code(), rejection.text());
         }

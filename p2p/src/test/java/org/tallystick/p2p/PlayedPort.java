@@ -73,7 +73,7 @@ final class PlayedPort {
         KnownHosts hosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         Dialer dialer = new Dialer(
                 io, runtime, TIMINGS, host -> new InetAddress[0], links, target -> dialled.put(target.address, target));
-        rejections = new RecentRejections("played port", hosts, runtime::wallClockMillis);
+        rejections = new RecentRejections("played port", hosts, runtime::wallClockMillis, runtime::nanoTime);
         ChannelHandshake handshake = new ChannelHandshake(io, KEY, ledgers, rejections);
         parts = new PortParts(io, limits, TIMINGS, PortBudgets.of(limits), hosts, links.values(), dialer, handshake);
         manager = new LinkManager(parts, KEY, links, rejections);

@@ -129,7 +129,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public void onDisconnected(NodeId peer, String reason) {
-        LOG.info("lost peer {}: {}", peer.shortHex(), reason);
+        LOG.debug("lost peer {}: {}", peer.shortHex(), reason); // the transport logs it, within a limit
         waitingBytes.remove(peer);
         messages.disconnected(peer);
         syncer.disconnected(peer);
