@@ -46,6 +46,9 @@ import org.tallystick.spi.transport.MessageKind;
 public final class ChainSynchronizer {
     private static final Logger LOG = LoggerFactory.getLogger(ChainSynchronizer.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+    /** After this time another peer is asked too, if the import waits for the answer. */
+    private static final Duration OVERDUE = Duration.ofSeconds(1);
+
     /** How long a node that takes part waits for consensus to bring a block before it asks for it. */
     private static final Duration GRACE = Duration.ofMillis(250);
 
@@ -239,6 +242,8 @@ public final class ChainSynchronizer {
             return;
         }
         line.next();
+        plan.blocking(line.reach(), target, blocksARequest)
+                .ifPresent(first -> claims.senior(first.from(), plan.busy()).ifPresent(peer -> ask(peer, first)));
         Optional<DownloadScheduler.Gap> gap = plan.gap(line.reach(), target, blocksARequest);
         while (gap.isPresent()) {
             Optional<NodeId> peer = claims.next(gap.get().from(), plan.busy());
@@ -319,6 +324,12 @@ public final class ChainSynchronizer {
         DownloadScheduler.Open request = new DownloadScheduler.Open(++lastId, peer, gap.from(), gap.to());
         plan.asked(request);
         asked.add(peer);
+        later(OVERDUE, () -> {
+            if (plan.markOverdue(request)) {
+                claims.disappointed(peer);
+                fetch();
+            }
+        });
         later(REQUEST_TIMEOUT, () -> {
             if (plan.find(request.id()).isPresent()) {
                 blocksARequest = Math.max(1, blocksARequest / 4);
@@ -393,7 +404,7 @@ public final class ChainSynchronizer {
         }
         firstPart(range);
         end(request);
-        claims.delivered(request.peer());
+        claims.delivered(request, range, target());
         blocksARequest = Math.min(MAX_BLOCKS_PER_REQUEST, blocksARequest * 2);
         plan.hold(range);
         fetch();

@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.tallystick.model.NodeId;
 
 /**
  * Schedules downloads: the open requests, their peers, and blocks that came out of order. Bounded: at most
- * {@link #MAX_REQUESTS} requests are open, nothing further than {@link #WINDOW} blocks ahead is asked for, and no more than
+ * {@link #MAX_REQUESTS} requests are open and one for {@link #blocking} blocks, nothing further than {@link #WINDOW} blocks ahead is asked for, and no more than
  * about {@link #BUDGET} bytes are held or expected, one answer excepted. For one thread.
  */
 final class DownloadScheduler {
@@ -33,6 +34,7 @@ final class DownloadScheduler {
 
     private final Map<Long, Open> open = new HashMap<>();
     private final Set<NodeId> busy = new HashSet<>();
+    private final Set<Long> overdue = new HashSet<>(); // ids of open requests
     private final TreeMap<Long, Range> held = new TreeMap<>();
     private long heldBytes;
     private long expected = SMALLEST_EXPECTED;
@@ -48,12 +50,36 @@ final class DownloadScheduler {
                 // What everything waits for may always be asked for.
                 boolean first = from == own + 1;
                 return room || (first && open.size() < MAX_REQUESTS)
-                        ? Optional.of(new Gap(from, Math.min(Math.min(end, from + most - 1), before(from))))
+                        ? Optional.of(
+                                new Gap(from, Math.min(Math.min(end, from + most - 1), before(from, request -> true))))
                         : Optional.empty();
             }
             from = next;
         }
         return Optional.empty();
+    }
+
+    /**
+     * The blocks next above {@code own}, for which all others wait. Empty if they are held, or have been asked for and are not
+     * overdue. They have a place beyond {@link #MAX_REQUESTS}, as peers that do not answer can take all of those.
+     */
+    Optional<Gap> blocking(long own, long target, int most) {
+        long from = own + 1;
+        Map.Entry<Long, Range> below = held.floorEntry(from);
+        boolean isCovered = (below != null && below.getValue().last() >= from)
+                || open.values().stream()
+                        .anyMatch(request ->
+                                request.from() <= from && request.to() >= from && !overdue.contains(request.id()));
+        if (isCovered || from > target || open.size() > MAX_REQUESTS) {
+            return Optional.empty();
+        }
+        long end = before(from, request -> !overdue.contains(request.id()));
+        return Optional.of(new Gap(from, Math.min(Math.min(target, from + most - 1), end)));
+    }
+
+    /** Notes that a request takes long; false if it has ended. */
+    boolean markOverdue(Open request) {
+        return open.containsKey(request.id()) && overdue.add(request.id());
     }
 
     /** The height after the one range, open or held, that covers a height; the height itself when none does. */
@@ -70,12 +96,12 @@ final class DownloadScheduler {
         return after;
     }
 
-    /** The last height before something that is open or held already. */
-    private long before(long height) {
+    /** The last height before something that is held already, or before one of some open requests. */
+    private long before(long height, Predicate<Open> counts) {
         Map.Entry<Long, Range> above = held.higherEntry(height);
         long before = above == null ? Long.MAX_VALUE : above.getKey() - 1;
         for (Open request : open.values()) {
-            if (request.from() > height) {
+            if (request.from() > height && counts.test(request)) {
                 before = Math.min(before, request.from() - 1);
             }
         }
@@ -105,6 +131,7 @@ final class DownloadScheduler {
     void ended(Open request) {
         if (open.remove(request.id()) != null) {
             busy.remove(request.peer());
+            overdue.remove(request.id());
         }
     }
 

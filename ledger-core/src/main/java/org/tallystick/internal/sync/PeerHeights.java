@@ -15,13 +15,15 @@ import org.tallystick.model.ValidatorSet;
 
 /**
  * The heights that connected peers claim, and the next peer to ask. They take turns, whatever they claim, so that one that
- * claims much and delivers little, or slowly, does not keep this node from the others. One thread uses it.
+ * claims much and delivers little, or slowly, does not keep this node from the others. Liars can be many, so the
+ * blocks that all others wait for are asked of the peer that has gone longest without a fault. One thread uses it.
  */
 final class PeerHeights {
     private static final long FIRST_PAUSE_MS = 2_000;
     private static final int MAX_DOUBLINGS = 5;
     private static final int FAILURES_IN_GOOD_FAITH = 3;
     private static final long NONE = -1;
+    private static final long SMALL_ANSWER_BYTES = 1 << 20;
 
     /** A peer this far above a requested block that does not have it has pruned it. */
     private static final int FAR = 64;
@@ -32,13 +34,30 @@ final class PeerHeights {
         private long removed = NONE; // blocks up to this height it had and has no more
         private int failures;
         private boolean passedOver;
+        private long faultlessSince; // counted in connections and faults of all peers
     }
 
     private final TreeMap<NodeId, Claim> claims = new TreeMap<>(); // one entry a connected peer
     private NodeId last;
+    private long lastInLine;
 
     void connected(NodeId peer) {
-        claims.putIfAbsent(peer, new Claim());
+        if (claims.putIfAbsent(peer, new Claim()) == null) {
+            disappointed(peer); // a new connection must not be better than a fault
+        }
+    }
+
+    /** A peer was late, or has not sent what it claims to have. It goes behind all others for {@link #senior}. */
+    void disappointed(NodeId peer) {
+        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.faultlessSince = ++lastInLine);
+    }
+
+    /** Of the peers that have a height and are not busy, the one that has gone longest without a fault. */
+    Optional<NodeId> senior(long height, Set<NodeId> busy) {
+        return claims.entrySet().stream()
+                .filter(entry -> isUseful(entry.getValue(), height) && !busy.contains(entry.getKey()))
+                .min(Comparator.comparingLong(entry -> entry.getValue().faultlessSince))
+                .map(Map.Entry::getKey);
     }
 
     void disconnected(NodeId peer) {
@@ -124,8 +143,21 @@ final class PeerHeights {
         return 0;
     }
 
-    void delivered(NodeId peer) {
-        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.failures = 0);
+    /**
+     * A peer has answered. A small answer with less than half of what it could have sent is a fault.
+     *
+     * @param certain a height that is known to be final, so that a low claim is no excuse
+     */
+    void delivered(DownloadScheduler.Open request, Range range, long certain) {
+        Claim claim = claims.get(request.peer());
+        if (claim == null) {
+            return;
+        }
+        claim.failures = 0;
+        long possible = Math.min(request.to(), Math.max(claim.height, certain)) - request.from() + 1;
+        if (range.bytes() < SMALL_ANSWER_BYTES && 2L * range.blocks().size() < possible) {
+            disappointed(request.peer());
+        }
     }
 
     /**
@@ -137,6 +169,7 @@ final class PeerHeights {
         if (claim == null) {
             return;
         }
+        disappointed(peer);
         if (claim.stands >= height + FAR) {
             claim.removed = Math.max(claim.removed, height);
         } else {
@@ -172,6 +205,7 @@ final class PeerHeights {
         if (claim == null) {
             return Optional.empty();
         }
+        disappointed(peer);
         claim.passedOver = true;
         int doublings = Math.min(claim.failures++, MAX_DOUBLINGS);
         return Optional.of(Duration.ofMillis(FIRST_PAUSE_MS << doublings));

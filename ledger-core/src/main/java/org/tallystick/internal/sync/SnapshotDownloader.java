@@ -30,6 +30,8 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -63,6 +65,9 @@ final class SnapshotDownloader {
         private int failures;
         private boolean paused;
         private boolean banned;
+        private final SnapshotYield sent = new SnapshotYield();
+        private int turn; // the round since which it stands in line; the earliest are asked
+        private boolean wasAsked; // when the last round began
     }
 
     /** The environment of the downloader. */
@@ -93,8 +98,10 @@ final class SnapshotDownloader {
     private final Deque<Wanted> stack = new ArrayDeque<>();
     private final List<TriePrefix> done = new ArrayList<>();
     private Snapshot chosen;
+    private Checkpoint newest; // of all offers; null before the first
     private long lastId;
     private int rounds;
+    private int turn; // counts the rounds of all snapshots
     private boolean ended;
     private volatile SnapshotProgress progress = new SnapshotProgress(0, 0, 0);
 
@@ -116,8 +123,9 @@ final class SnapshotDownloader {
             return;
         }
         rounds++;
+        turn++;
         for (NodeId peer : port.ahead()) {
-            Server server = servers.computeIfAbsent(peer, added -> new Server());
+            Server server = servers.computeIfAbsent(peer, added -> newServer());
             boolean useless = chosen == null || !chosen.hash().equals(server.block);
             if (useless
                     && server.asked == null
@@ -139,14 +147,40 @@ final class SnapshotDownloader {
             port.hopeless();
             return;
         }
-        if (chosen != null && isHopeless()) {
+        if (chosen != null && (isHopeless() || isOutvoted())) {
             LOG.info(
-                    "no peer serves the snapshot of block {} any more; looking for another",
+                    "too few peers serve the snapshot of block {}; looking for another",
                     chosen.header().height());
             abandon();
         }
+        replaceSlowest();
         assign();
         port.later(ROUND, this::run);
+    }
+
+    private Server newServer() {
+        Server server = new Server();
+        server.turn = turn;
+        return server;
+    }
+
+    /** While peers wait to be asked, the one that has sent least in a whole round goes to the end of the line. */
+    private void replaceSlowest() {
+        if (chosen != null && servers.values().stream().anyMatch(this::isFree)) {
+            servers.values().stream()
+                    .filter(server -> server.wasAsked && server.asked != null)
+                    .min(Comparator.<Server>comparingLong(server -> server.sent.bytesInRound())
+                            .thenComparingInt(server -> server.turn))
+                    .ifPresent(slowest -> slowest.turn = turn);
+        }
+        for (Server server : servers.values()) {
+            server.sent.endRound();
+            server.wasAsked = server.asked != null;
+        }
+    }
+
+    private boolean isFree(Server server) {
+        return serves(server) && server.asked == null && !server.paused;
     }
 
     private boolean serves(Server server) {
@@ -160,6 +194,27 @@ final class SnapshotDownloader {
         boolean another = servers.values().stream()
                 .anyMatch(server -> !server.banned && server.failures == 0 && server.block != null && !serves(server));
         return !answered && (!served || another);
+    }
+
+    /** Whether liars may be all who serve the snapshot, as slowly as they like, while another has an honest server for certain. */
+    private boolean isOutvoted() {
+        return !includesHonestValidator(this::serves)
+                && offers.values().stream().anyMatch(this::hasHonestServer);
+    }
+
+    private boolean hasHonestServer(Snapshot offer) {
+        return includesHonestValidator(
+                server -> !server.banned && server.failures == 0 && offer.hash().equals(server.block));
+    }
+
+    private boolean includesHonestValidator(Predicate<Server> some) {
+        ValidatorSet validators = newest.config().validators();
+        long power = servers.entrySet().stream()
+                .filter(entry -> some.test(entry.getValue()))
+                .flatMapToInt(entry -> validators.indexOf(entry.getKey()).stream())
+                .mapToLong(validators::power)
+                .sum();
+        return power > validators.maxFaulty();
     }
 
     private void abandon() {
@@ -177,7 +232,8 @@ final class SnapshotDownloader {
     private void choose() {
         chosen = Collections.max(
                 offers.values(),
-                Comparator.comparingLong(this::rank)
+                Comparator.comparing(this::hasHonestServer)
+                        .thenComparingLong(this::rank)
                         .thenComparingLong(offer -> offer.header().height()));
         LOG.info(
                 "downloading the snapshot of block {} from {} peers",
@@ -224,9 +280,13 @@ final class SnapshotDownloader {
         }
         long asked =
                 servers.values().stream().filter(server -> server.asked != null).count();
-        for (Map.Entry<NodeId, Server> entry : servers.entrySet()) {
+        boolean isAnyThrifty = servers.values().stream()
+                .anyMatch(server -> serves(server) && server.failures == 0 && !server.sent.isWasteful());
+        List<Map.Entry<NodeId, Server>> line = new ArrayList<>(servers.entrySet());
+        line.sort(Comparator.comparingInt(entry -> entry.getValue().turn));
+        for (Map.Entry<NodeId, Server> entry : line) {
             Server server = entry.getValue();
-            boolean free = serves(server) && server.asked == null && !server.paused;
+            boolean free = isFree(server) && !(isAnyThrifty && server.sent.isWasteful());
             if (free && !stack.isEmpty() && asked < MAX_ASKED) {
                 ask(entry.getKey(), server, stack.pop());
                 asked++;
@@ -302,6 +362,9 @@ final class SnapshotDownloader {
             if (snapshot.header().height() <= trust.trusted().height()) {
                 return; // of no use, and no fault of a peer that is behind
             }
+            if (newest == null || verified.checkpoint().height() > newest.height()) {
+                newest = verified.checkpoint();
+            }
             server.block = snapshot.hash();
             offers.putIfAbsent(snapshot.hash(), snapshot);
             offers.keySet().removeIf(hash -> servers.values().stream().noneMatch(other -> hash.equals(other.block)));
@@ -355,9 +418,11 @@ final class SnapshotDownloader {
         }
         try {
             if (message.outline().size() > 0) {
-                outline(wanted, PartialSubtree.decode(message.outline()));
+                PartialSubtree outline = PartialSubtree.decode(message.outline());
+                outline(wanted, outline);
+                server.sent.sentOutline(outline);
             } else {
-                records(wanted, message.records());
+                server.sent.sentRecords(records(wanted, message.records()));
             }
         } catch (MalformedException e) {
             ban(peer, server, "an invalid part of the state: " + e.getMessage());
@@ -387,14 +452,17 @@ final class SnapshotDownloader {
         }
     }
 
-    private void records(Wanted wanted, List<byte[]> records) throws MalformedException {
+    /** Keeps the records of a part, and returns their bytes. */
+    private long records(Wanted wanted, List<byte[]> records) throws MalformedException {
         StateChunk chunk = StateChunk.of(wanted.place(), records);
         if (!chunk.hash(wanted.place().depth()).equals(wanted.hash())) {
             throw new MalformedException("records other than those of the state");
         }
         stage.put(wanted.place(), wanted.hash(), chunk);
         done.add(wanted.place());
-        arrived(wanted, records.stream().mapToLong(record -> record.length).sum());
+        long bytes = records.stream().mapToLong(record -> record.length).sum();
+        arrived(wanted, bytes);
+        return bytes;
     }
 
     private void checkComplete() {
