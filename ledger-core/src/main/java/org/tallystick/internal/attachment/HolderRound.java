@@ -42,7 +42,7 @@ final class HolderRound {
     private final LapsedDepositSweeper sweeper;
     private final CheckInSchedule checkIns;
     private List<String> holdsFor = List.of();
-    private boolean wasLedgerBehind;
+    private boolean hasComparedMarks;
     private volatile int orphans; // the node's files, while no class names it
     private long reviewedAt; // in nanoseconds
 
@@ -93,18 +93,22 @@ final class HolderRound {
         lease.noteAbsence();
         executor.startOver();
         scanner.startOver();
+        hasComparedMarks = false;
     }
 
-    /** Between rounds the ledger has the store's present mark, unless it has lost the last check-ins, or one is overdue. */
+    /**
+     * A ledger that has been set back lacks the store's last mark. That counts once for each start and each replaced chain, or a
+     * leader that holds up check-ins could keep lapsed deposits from being erased.
+     */
     private void noticeSetback(Duties duties, boolean isRunning) throws IOException {
         boolean isInvited = duties.confirmed().isPresent();
-        StoreLabel label = files.label();
-        boolean isBehind =
-                isRunning && isInvited && !label.lossDeclared() && !label.mark().equals(duties.store());
-        if (isBehind && !wasLedgerBehind) {
-            sweeper.reprieve();
+        if (isRunning && isInvited && !hasComparedMarks) {
+            StoreLabel label = files.label();
+            if (!label.lossDeclared() && !label.mark().equals(duties.store())) {
+                sweeper.reprieve();
+            }
+            hasComparedMarks = true;
         }
-        wasLedgerBehind = isBehind;
         orphans = isRunning && !isInvited ? files.all().size() : 0;
     }
 

@@ -74,14 +74,17 @@ record HolderStore(
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
         }
-        if (lostFiles.isPresent() || found.containsKey(AttachmentStore.COPY_LOST)) {
+        boolean isCopyLost = found.containsKey(AttachmentStore.COPY_LOST);
+        if (lostFiles.isPresent() || (isCopyLost && !ring.label().isNone())) {
             log.restart();
             ring.relabel(StoreLabel.afterLoss(owner, setup.salts()));
-            volume.delete(List.of(AttachmentStore.COPY_LOST));
         } else {
             restartLogIfLost(log, ring.label(), witness, declared);
         }
 
+        if (isCopyLost) {
+            volume.delete(List.of(AttachmentStore.COPY_LOST));
+        }
         DerivedPlaces derived = new DerivedPlaces(volume, found, declared);
         requireStoredOrDeclaredLost(derived, ring.label(), declared);
         SealedFiles files = new SealedFiles(volume, ring, witness, shares, found);

@@ -235,6 +235,19 @@ class HolderStoreTest {
     }
 
     @Test
+    void aNodeThatHasNeverHadAStoreHasNoCopyToLose() throws IOException {
+        suffer(Mishap.NEITHER);
+        onLedger = StoreMark.NONE;
+        besideBlocks = Optional.empty();
+        volume.files.put(AttachmentStore.COPY_LOST, new byte[0]);
+
+        start();
+        start();
+
+        assertThat(declarations).isZero();
+    }
+
+    @Test
     void aCopyThatLacksOneReadingIsALossOfTheLog() throws IOException {
         read("assessment");
         copyNow();
