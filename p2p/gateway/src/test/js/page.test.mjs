@@ -12,6 +12,7 @@ const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
+const { read, session } = await import('#gateway/js/page/session.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 const { ABSENT, show } = await import('#gateway/js/page/values.js');
 
@@ -145,4 +146,13 @@ test('a record whose field `length` is 0 does not pass for an empty value', () =
   assert.equal(show(schema, { type: 'Size' }, { length: 0, measure: 'METRES' }), '0 m');
   assert.equal(show(schema, { type: 'list' }, []), ABSENT);
   assert.equal(show(schema, { type: 'text' }, ''), ABSENT);
+});
+
+test('calls that name made-up assets neither flood the gateway nor spoil a screen', async (context) => {
+  const calls = Array.from({ length: 1_600 }, (_, index) => ({ asset: String(index).padStart(64, '0') }));
+  const query = context.mock.fn(() => Promise.reject(new Error('too many requests')));
+  Object.assign(session, { client: { contracts: new Map([['token', {}]]), get: async () => calls, query } });
+
+  assert.equal(await read('blocks/1'), calls);
+  assert.equal(query.mock.callCount(), 24);
 });

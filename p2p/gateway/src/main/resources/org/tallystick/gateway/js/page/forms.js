@@ -48,7 +48,7 @@ async function callOnce(contract, name, fields) {
  */
 export async function send(contract, name, fields) {
   const { id, status, receipt } = await callOnce(contract, name, fields);
-  await lookUpAssetsIn(receipt).catch(() => {}); // the call is final, whatever happens now
+  await lookUpAssetsIn(receipt);
   return note(
     'good',
     el('strong', phrase('form.final', { block: blockLink(receipt.height) })),

@@ -65,6 +65,9 @@ const AUTHORITIES = `authorities${OF_THIS_LEDGER}`;
 
 const ISSUER_ID_LENGTH = 12;
 
+/** For one answer. The calls of a single block can name thousands of assets that do not exist. */
+const MAX_ASSET_LOOKUPS = 24;
+
 /** The gateway serves another ledger than at this browser's last visit. */
 export class OtherLedgerError extends LedgerError {
   /**
@@ -172,13 +175,14 @@ export async function lookUpAsset(asset) {
 }
 
 /**
- * Looks up all assets that some JSON names.
+ * Looks up the first unknown assets that some JSON names. It never fails: an asset without a name is shown by its id.
  * @param {unknown} json
  */
 export async function lookUpAssetsIn(json) {
   const mentions = JSON.stringify(json).matchAll(/"asset":"([0-9a-f]{64})"/g);
   const assets = new Set(Array.from(mentions, ([, asset]) => asset));
-  await Promise.all([...assets].map(lookUpAsset));
+  const unknown = [...assets].filter((asset) => !session.assets.has(asset));
+  await Promise.allSettled(unknown.slice(0, MAX_ASSET_LOOKUPS).map(lookUpAsset));
 }
 
 /**
