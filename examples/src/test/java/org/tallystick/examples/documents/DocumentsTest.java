@@ -58,6 +58,7 @@ class DocumentsTest {
             "ledger-core/ballot",
             "ledger-core/certificates",
             "ledger-core/anchor",
+            "examples/municipality",
             "ledger-core/spring-boot-starter",
             "storage",
             "storage/projection",
