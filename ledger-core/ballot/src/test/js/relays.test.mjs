@@ -152,3 +152,21 @@ test('a refusal is passed on only if all relays that answer agree; no word is ta
   await assert.rejects(cast(refusing('ALREADY_USED')), { reason: 'UNCONFIRMED' });
   await assert.rejects(cast({ answer: () => ({ outcome: 'RECORDED' }), row: forged }), { reason: 'UNCONFIRMED' });
 });
+
+test('other relays prove from the checkpoint of the first, unless the ledger is pinned', async (t) => {
+  t.mock.method(globalThis, 'fetch', async () => Response.json({ chainId: 'aa', relays: ['other'], checkpoint: '07' }));
+  /** @type {Record<string, Uint8Array | undefined>} */
+  const checkpoints = {};
+  /** @type {any} */
+  const connectTo = async (/** @type {string} */ url, /** @type {any} */ { checkpoint }) => {
+    checkpoints[url] = checkpoint;
+    return { proveRow: async () => ({ height: '5', value: null, recoveries: [] }) };
+  };
+
+  const relays = await Relays.around('own', {}, { connectTo });
+  await (await relays.forLetter({ recoveries: ['forged'] })).proveRow('heads', {});
+  assert.deepEqual(checkpoints, { own: undefined, other: Uint8Array.of(7) });
+
+  await (await Relays.around('own', { chainId: 'aa' }, { connectTo })).proveRow('heads', {});
+  assert.deepEqual(checkpoints, { own: undefined, other: undefined });
+});

@@ -80,10 +80,12 @@ export class Relays {
   /**
    * One relay and the others that it names.
    * @param {string | URL} url which ends with `/relay`
-   * @param {Trust & {chainId?: string}} [trust] without a `chainId`, that relay's word is taken for it
+   * @param {Trust & {chainId?: string}} [trust] without a `chainId`, that relay's word is taken for it. The others must
+   *   then prove from its checkpoint, so that former validators deceive no voter through one of them.
+   * @param {{connectTo?: typeof connect}} [ways]
    * @throws {LedgerError} UNREACHABLE
    */
-  static async around(url, trust = {}) {
+  static async around(url, trust = {}, { connectTo = connect } = {}) {
     const [chainId, others] = await Promise.all([
       trust.chainId ?? ask(`${url}/health/ready`, PATIENCE).then((health) => health.chainId),
       ask(`${url}/others`, PATIENCE).catch(() => undefined),
@@ -91,7 +93,12 @@ export class Relays {
     if (typeof chainId !== 'string') {
       throw new LedgerError('UNREACHABLE', `${url} names no ledger`);
     }
-    return new Relays([url, others?.relays ?? []].flat().map(String), { ...trust, chainId });
+    const present = !trust.chainId && others?.checkpoint ? { checkpoint: fromHex(others.checkpoint) } : {};
+    return new Relays(
+      [url, others?.relays ?? []].flat().map(String),
+      { ...trust, chainId },
+      { connectTo: (relay, options) => connectTo(relay, relay === String(url) ? options : { ...present, ...options }) },
+    );
   }
 
   /**

@@ -98,8 +98,8 @@ public final class Documents {
     /** The ids of polls, on the gateway's word. */
     public record PollIds(List<String> polls) {}
 
-    /** The addresses of other relays of this ledger. */
-    public record OtherRelays(List<String> relays) {}
+    /** The relays to try when one fails; if there are any, with the checkpoint of this node, from which to verify their proofs. */
+    public record OtherRelays(List<String> relays, Optional<Bytes> checkpoint) {}
 
     /** The gateway's word that the ledger has a ballot. Only the proof of its row shows that. */
     public record BallotAnswer(String outcome) {}

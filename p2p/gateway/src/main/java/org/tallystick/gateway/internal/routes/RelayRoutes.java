@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.routes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -73,12 +74,12 @@ public final class RelayRoutes {
     }
 
     private List<Route> ofPolls() {
-        OtherRelays others = new OtherRelays(others());
+        List<String> others = others();
         return List.of(
                 get("/others", "listOtherRelays", "The relays to try when this one fails")
                         .access(RouteAccess.PUBLIC)
                         .on(RouteWorker.INLINE)
-                        .answerJson(OtherRelays.class, request -> others),
+                        .answerJson(OtherRelays.class, request -> withCheckpoint(others)),
                 get("/polls", "listPolls", "The ids of the polls, at most 1,000 after the one given")
                         .query("after")
                         .answerJson(PollIds.class, request -> polls(request.parameters())),
@@ -101,6 +102,15 @@ public final class RelayRoutes {
                         .answerLater(
                                 new AnswerFormat(TAR, byte[].class),
                                 request -> CompletableFuture.completedFuture(export(request.parameters()))));
+    }
+
+    /** A voter has no checkpoint of her own. Without one, former validators could deceive her through another relay. */
+    private OtherRelays withCheckpoint(List<String> others) {
+        return new OtherRelays(
+                others,
+                others.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(ledger.governance().checkpoint().toBytes()));
     }
 
     /** The gateway's own paths once more, for polls alone, so that its JavaScript client can connect and prove rows. */

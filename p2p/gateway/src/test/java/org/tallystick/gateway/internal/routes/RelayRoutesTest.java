@@ -131,7 +131,9 @@ class RelayRoutesTest {
         assertThat(withContract.ask("GET", "/v1/contracts")).contains("Propose").doesNotContain("token");
         assertThat(without.ask("GET", "/v1/contracts")).isEqualToIgnoringWhitespace("{\"contracts\":[]}");
         assertThat(without.ask("GET", "/polls")).isEqualToIgnoringWhitespace("{\"polls\":[]}");
-        assertThat(without.ask("GET", "/others")).contains("\"https://other.example/ledger/relay\"");
+        assertThat(without.ask("GET", "/others"))
+                .contains("\"https://other.example/ledger/relay\"")
+                .contains(without.ledger().governance().checkpoint().toBytes().toHex());
     }
 
     @ParameterizedTest
