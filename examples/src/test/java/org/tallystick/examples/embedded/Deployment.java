@@ -20,6 +20,7 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -72,6 +73,7 @@ public final class Deployment implements Consumer<Path> {
         });
         assertThat(interrupted(() -> GenesisFile.load(directory.resolve("genesis.json"))))
                 .isEqualTo(genesis);
+        interrupted(() -> HttpPort.listen("127.0.0.1", 0).open()).close();
         Path backup = scratch.resolve("backup");
         Ledger ledger = interrupted(() -> node(genesis, identity, RocksDbStorage.at(directory.resolve("store")))
                 .service(SqlProjection.embedded(directory))

@@ -19,6 +19,7 @@ import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PortSettings;
 import org.tallystick.gateway.internal.http.SharedPort;
 import org.tallystick.gateway.internal.http.TrustedProxies;
+import org.tallystick.internal.runtime.OwnThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 
@@ -233,7 +234,9 @@ public final class HttpPort implements AutoCloseable {
         public HttpPort open() {
             SharedPort.SharingSettings sharing =
                     new SharedPort.SharingSettings(domains, operatorToken, isReady, hostMetrics, placement);
-            return new HttpPort(SharedPort.open(settings(), sharing), isLocal());
+            // Netty keeps values for each thread that uses it. On the caller's thread they would outlive a
+            // redeployment.
+            return new HttpPort(OwnThread.call("open", () -> SharedPort.open(settings(), sharing)), isLocal());
         }
 
         boolean isLocal() {
