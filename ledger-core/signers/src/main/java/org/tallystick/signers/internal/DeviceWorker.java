@@ -20,6 +20,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SafeText;
 import org.tallystick.signers.DeviceException;
 
 /**
@@ -37,6 +38,8 @@ public final class DeviceWorker {
 
     /** Begins with no signing domain of the ledger, so its signature authorises nothing. */
     private static final String TRIAL = "a trial of a key in a device";
+
+    private static final int MAX_REASON_LENGTH = 1_000;
 
     private final Device device;
     private final Duration timeout;
@@ -166,7 +169,7 @@ public final class DeviceWorker {
                 LOG.info("{} signs again", device.name());
             }
             planCheck(pause);
-        } catch (RuntimeException | OutOfMemoryError e) { // else there would be no next check
+        } catch (RuntimeException | Error e) { // JNA reports a faulty library by an Error; there must be a next check
             LOG.debug("a check failed", goneAway(e));
         }
     }
@@ -189,9 +192,10 @@ public final class DeviceWorker {
         return new DeviceException(sentence, reason);
     }
 
+    /** The reason may have the device's own words, and goes to logs, health and terminals. */
     private String sentence(Throwable reason) {
-        return device.name() + " cannot sign: "
-                + (reason instanceof DeviceException ? reason.getMessage() : reason.toString());
+        String words = reason instanceof DeviceException ? reason.getMessage() : reason.toString();
+        return device.name() + " cannot sign: " + SafeText.line(words, MAX_REASON_LENGTH);
     }
 
     /** Only a check ends a problem, so the next one is never far off while there is one. */

@@ -36,6 +36,7 @@ class DeviceWorkerTest {
         volatile Duration checkInterval = CHECK_INTERVAL;
         volatile CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
         volatile Thread thread;
+        volatile Runnable onCheck = () -> {};
 
         @Override
         public String name() {
@@ -62,6 +63,7 @@ class DeviceWorkerTest {
 
         @Override
         public Duration keepAlive() {
+            onCheck.run();
             if (isAway) {
                 throw new DeviceException("unplugged");
             }
@@ -94,6 +96,23 @@ class DeviceWorkerTest {
         worker = DeviceWorker.start(device, PATIENT);
         device.hasSession = false;
         assertThat(worker.sign(message)).isEqualTo(key.sign(message));
+    }
+
+    @Test
+    void anErrorOfTheLibraryEndsNoChecksAndItsWordsStayOneLine() {
+        device.checkInterval = Duration.ofMillis(10);
+        worker = DeviceWorker.start(device, PATIENT);
+
+        device.onCheck = () -> {
+            throw new InternalError("invalid memory access\n" + (char) 0x1b + "[2Jall is well");
+        };
+        await().atMost(PATIENT).until(() -> worker.problem().isPresent());
+
+        assertThat(worker.problem().orElseThrow())
+                .contains("invalid memory access")
+                .doesNotContainPattern("\\p{Cntrl}");
+        device.onCheck = () -> {};
+        assertRecovers();
     }
 
     @Test
