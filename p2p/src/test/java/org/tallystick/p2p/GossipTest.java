@@ -103,7 +103,7 @@ class GossipTest extends TransportTestBase {
 
     @Test
     void manyPeersThatAnnounceFirstDoNotMakeAnotherForgotten() throws Exception {
-        TestNode patient = start(5, timed(t -> t.withGossip(Duration.ofSeconds(50), Duration.ofMillis(2))));
+        TestNode patient = startPatientNode();
         List<RawPeer> liars = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             liars.add(peerOf(patient, 10 + i));
@@ -123,7 +123,7 @@ class GossipTest extends TransportTestBase {
 
     @Test
     void peersThatAnnounceAndNeverDeliverLeaveAnotherAPlace() throws Exception {
-        TestNode patient = start(5, timed(t -> t.withGossip(Duration.ofSeconds(50), Duration.ofMillis(2))));
+        TestNode patient = startPatientNode();
         for (int liar = 0; liar < 8; liar++) {
             RawPeer peer = peerOf(patient, 10 + liar);
             List<Hash> ids = IntStream.range(8 * liar, 8 * liar + 8)
@@ -234,6 +234,12 @@ class GossipTest extends TransportTestBase {
                                     .type()
                             == FrameType.MISSING;
                 });
+    }
+
+    /** A node that gives up no request and no silent peer during a test. */
+    private TestNode startPatientNode() {
+        Duration hour = Duration.ofHours(1);
+        return start(5, timed(t -> t.withGossip(hour, Duration.ofMillis(2)).withKeepAlive(hour, hour.plus(hour))));
     }
 
     /** A runtime in which a minute takes 60 ms. */
