@@ -146,6 +146,7 @@ class DocumentsTest {
         }
         for (String document : List.of(
                 "reference/threat-model.md",
+                "reference/threat-catalogue.md",
                 "reference/invariants.md",
                 "reference/ballots.md",
                 "reference/bridge.md")) {
