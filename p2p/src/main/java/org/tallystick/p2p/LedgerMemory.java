@@ -63,19 +63,26 @@ final class LedgerMemory {
 
     /**
      * Such a frame is not worth a channel of its own receiver, which may only be catching up in many ledgers. Within the ledger,
-     * only a peer gives way that holds more than the receiver would.
+     * only a peer gives way that holds more than the receiver would. Urgent frames count last there: a validator for which a
+     * large proposal waits must not go before the slow readers of blocks.
      */
     private void makeRoomForOther(int bytes, PeerChannel to) {
         while (!queues.hasRoomLeavingReserve(bytes)) {
             Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
                     .filter(channel -> !channel.peer().equals(to.peer()))
-                    .or(() -> largest(channels, PeerChannel::queuedBytes)
-                            .filter(channel -> channel.queuedBytes() > to.queuedBytes() + bytes));
+                    .or(() -> largerThan(to, PeerChannel::queuedOtherBytes, bytes))
+                    .or(() -> largerThan(to, PeerChannel::queuedBytes, bytes)
+                            .filter(unused -> to.queuedOtherBytes() == 0));
             if (yielding.isEmpty()) {
                 return;
             }
             shedSlow(yielding.get());
         }
+    }
+
+    private Optional<PeerChannel> largerThan(PeerChannel receiver, ToLongFunction<PeerChannel> held, int wanted) {
+        return largest(channels, held)
+                .filter(channel -> held.applyAsLong(channel) > held.applyAsLong(receiver) + wanted);
     }
 
     private static void shedSlow(PeerChannel channel) {

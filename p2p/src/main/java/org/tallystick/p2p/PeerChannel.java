@@ -105,6 +105,11 @@ final class PeerChannel implements FrameAssembler.Sink {
         return outbox.bytes();
     }
 
+    /** The bytes of the waiting frames that are not urgent. */
+    long queuedOtherBytes() {
+        return outbox.otherBytes();
+    }
+
     /** The number given to it by the table of peers while it is up. */
     int slot() {
         return slot;

@@ -76,6 +76,13 @@ final class SendQueue {
                 || (bytes() + cost <= guaranteedBytes && shared.tryTakeLeavingHalfReserve(cost));
     }
 
+    /** The bytes that wait outside the urgent lane. */
+    long otherBytes() {
+        synchronized (lock) {
+            return queues.get(SendPriority.PROMPT).bytes + queues.get(SendPriority.BULK).bytes;
+        }
+    }
+
     /** Whether the caller has to give it turns at the socket, since it has none. */
     boolean beginDrain() {
         synchronized (lock) {

@@ -81,11 +81,16 @@ class SlowPeerTest extends TransportTestBase {
                 1,
                 timed(t -> t.withWriteStall(hour).withKeepAlive(hour, hour.plus(hour)))
                         .limits(SMALL));
-        TestNode healthy = start(2, transport(node));
+        TestNode healthy = start(20, transport(node));
         awaitConnected(node, healthy);
+        peerOf(node, 2).roundTrip();
         int slow = 12;
         for (int i = 0; i < slow; i++) {
             peerOf(node, 3 + i).roundTrip();
+        }
+        while (queued(node) < 1_500_000) { // peer 2 holds most, but only urgent frames
+            assertThat(node.network().send(idOf(2), MessageKind.CONSENSUS, new byte[100_000]))
+                    .isTrue();
         }
         for (int size : new int[] {200_000, 20_000, 2_000, 200}) {
             boolean isTaken = true;
@@ -103,6 +108,7 @@ class SlowPeerTest extends TransportTestBase {
         await("room", () -> node.network().send(healthy.id(), MessageKind.SYNC_RESPONSE, new byte[300_000]));
         await("both messages", () -> healthy.listener().messages().size() == 2);
         assertThat(healthy.listener().disconnected()).isEmpty();
+        assertThat(node.network().peers()).extracting(PeerInfo::id).contains(idOf(2));
     }
 
     @Test
