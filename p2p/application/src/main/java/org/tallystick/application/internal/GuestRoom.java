@@ -1,6 +1,7 @@
 package org.tallystick.application.internal;
 
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -12,8 +13,11 @@ import org.tallystick.api.LedgerBusyException;
 final class GuestRoom {
     private final OriginShares open;
     private final OriginShares kept;
+    private final Semaphore all;
 
-    GuestRoom(int open, int kept) {
+    /** @param all bounds the guests together with the admitted accounts, which need no seat; further workers are for staff */
+    GuestRoom(int open, int kept, int all) {
+        this.all = new Semaphore(all);
         this.open = new OriginShares(open);
         this.kept = new OriginShares(kept);
     }
@@ -26,6 +30,17 @@ final class GuestRoom {
      * @throws LedgerBusyException if there is no seat for the caller
      */
     <T> T serve(List<String> origin, BooleanSupplier isAdmitted, BooleanSupplier isRegular, Supplier<T> work) {
+        if (!all.tryAcquire()) {
+            throw new LedgerBusyException("the workers that are left are for staff");
+        }
+        try {
+            return seat(origin, isAdmitted, isRegular, work);
+        } finally {
+            all.release();
+        }
+    }
+
+    private <T> T seat(List<String> origin, BooleanSupplier isAdmitted, BooleanSupplier isRegular, Supplier<T> work) {
         if (open.tryTake(origin)) {
             return open.freeAfter(origin, work);
         }

@@ -62,9 +62,12 @@ final class OperationDispatcher {
 
     private static final int WORKERS_FOR_REGULARS = 24;
 
+    /** For all who are not staff. An organisation may admit any number of shops, and a few must not shut its own desk. */
+    private static final int WORKERS_FOR_OTHERS = 56;
+
     private final RunningKit kit;
     private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
-    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
+    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS, WORKERS_FOR_OTHERS);
     private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();

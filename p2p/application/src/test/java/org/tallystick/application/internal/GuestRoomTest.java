@@ -13,7 +13,7 @@ import org.tallystick.api.LedgerBusyException;
 class GuestRoomTest {
     private static final List<String> ORIGIN = List.of("address");
 
-    private final GuestRoom room = new GuestRoom(1, 1);
+    private final GuestRoom room = new GuestRoom(1, 1, 3);
 
     private String asGuest(Supplier<String> work) {
         return room.serve(ORIGIN, () -> false, () -> false, work);
@@ -44,7 +44,7 @@ class GuestRoomTest {
 
     @Test
     void oneAddressLeavesSeatsOfBothSortsToOthers() {
-        GuestRoom larger = new GuestRoom(2, 2);
+        GuestRoom larger = new GuestRoom(2, 2, 5);
         BiFunction<String, Supplier<String>, String> regular =
                 (address, work) -> larger.serve(List.of(address), () -> false, () -> true, work);
         UnaryOperator<Supplier<String>> afterTwoOfMallory =
@@ -56,5 +56,17 @@ class GuestRoomTest {
                         .apply(() -> regular.apply("anna", () -> regular.apply("bram", () -> "both")))
                         .get())
                 .isEqualTo("both");
+    }
+
+    private String asAdmitted(Supplier<String> work) {
+        return room.serve(ORIGIN, () -> true, () -> false, work);
+    }
+
+    @Test
+    void admittedAccountsLeaveWorkersToStaff() {
+        assertThatThrownBy(() -> asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> "fourth")))))
+                .hasMessageContaining("for staff");
+        assertThat(asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> "third"))))
+                .isEqualTo("third");
     }
 }
