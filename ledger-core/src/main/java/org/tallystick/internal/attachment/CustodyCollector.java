@@ -13,6 +13,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.contract.CopiesLeftException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -111,7 +112,11 @@ final class CustodyCollector {
 
         /** Has no effect if enough holders have signed. */
         void end() {
-            enough.completeExceptionally(new LedgerBusyException("too few holders took the attachment " + refusals));
+            LedgerBusyException tooFew = new LedgerBusyException("too few holders took the attachment " + refusals);
+            if (signed.keySet().stream().anyMatch(holder -> !holder.equals(nodeKey.publicKey()))) {
+                tooFew.initCause(new CopiesLeftException());
+            }
+            enough.completeExceptionally(tooFew);
         }
     }
 }

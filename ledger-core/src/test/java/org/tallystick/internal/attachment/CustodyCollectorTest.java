@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.contract.Deposit;
@@ -21,6 +22,7 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.contract.CopiesLeftException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -94,6 +96,18 @@ class CustodyCollectorTest {
 
         assertThat(SimulatedTime.failureOf(custody))
                 .isInstanceOf(LedgerBusyException.class)
+                .hasNoCause()
                 .hasMessageContainingAll("archive: its signature is wrong", "province: its volume is full");
+    }
+
+    @Test
+    void aFailureSaysThatAnotherHolderHasACopy() {
+        CompletableFuture<List<TransactionSignature>> custody =
+                collectorAt(OTHER_HOLDER).collect(DEPOSIT, RULES);
+        sign(THIRD_HOLDER);
+        offers.get(TOWN.node()).completeExceptionally(new IOException("refused"));
+
+        assertThat(CopiesLeftException.isCauseOf(new CompletionException(SimulatedTime.failureOf(custody))))
+                .isTrue();
     }
 }

@@ -26,6 +26,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.DepositShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.contract.CopiesLeftException;
 import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -90,9 +91,17 @@ public final class DepositRoute {
         budgets.charge(request.payer(), HOLDERS_MILLIS + bytes / HOLDERS_BYTES_PER_MILLI);
         return CompletableFuture.completedFuture(draft)
                 .thenCompose(checked -> attachments.deposit(sender, checked))
-                .whenComplete((made, fault) -> held.finish(
-                        Optional.ofNullable(made).map(stored -> stored.deposit().commitment())))
+                .whenComplete((made, fault) -> finish(held, made, fault))
                 .thenApply(DepositRoute::answer);
+    }
+
+    /** One of {@code made} and {@code fault} is null. */
+    private static void finish(DepositShares.Held held, Deposited made, Throwable fault) {
+        if (CopiesLeftException.isCauseOf(fault)) {
+            held.finishLeavingCopies();
+        } else {
+            held.finish(Optional.ofNullable(made).map(stored -> stored.deposit().commitment()));
+        }
     }
 
     private static HttpAnswer answer(Deposited made) {

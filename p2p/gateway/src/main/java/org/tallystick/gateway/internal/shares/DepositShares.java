@@ -36,6 +36,9 @@ public final class DepositShares {
     private static final long BYTES_A_DAY_OF_GROUP = 4L << 30;
     private static final long DAY_MILLIS = 24 * 3_600_000;
 
+    /** How long a holder keeps a deposit that no final call names. */
+    private static final long LAPSE_MILLIS = 3_600_000;
+
     private final Predicate<Hash> isUnnamed;
     private final LongSupplier millis;
     private final CacheShares.CacheShare ofPort;
@@ -71,10 +74,21 @@ public final class DepositShares {
         private final GatewayPayer payer;
         private final long bytes;
         private Optional<Hash> commitment = Optional.empty();
+        private long lapsesAt =
+                Long.MAX_VALUE; // earlier only if it has failed, so that this node has no copy to ask about
 
         private Held(GatewayPayer payer, long bytes) {
             this.payer = payer;
             this.bytes = bytes;
+        }
+
+        /** The deposit has failed, but other holders keep it at this node's cost. So its room on disk stays taken until it lapses. */
+        public void finishLeavingCopies() {
+            synchronized (DepositShares.this) {
+                finish(Optional.empty());
+                lapsesAt = millis.getAsLong() + LAPSE_MILLIS;
+                onDisk.add(this);
+            }
         }
 
         /** @param stored the commitment, or empty if the deposit has failed */
@@ -112,8 +126,9 @@ public final class DepositShares {
      * @throws HttpProblem when the payer has its share
      */
     public synchronized Held take(GatewayPayer payer, long bytes) {
-        onDisk.removeIf(held -> held.commitment.filter(isUnnamed.negate()).isPresent());
         long now = millis.getAsLong();
+        onDisk.removeIf(held -> held.lapsesAt <= now
+                || held.commitment.filter(isUnnamed.negate()).isPresent());
         Held wanted = new Held(payer, bytes);
         long ofClient = clients.used(payer.client(), now) + Math.max(bytes, MIN_DISK);
         if (ofClient > BYTES_A_DAY_OF_CLIENT) {

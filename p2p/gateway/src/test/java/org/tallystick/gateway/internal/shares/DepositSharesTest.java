@@ -114,4 +114,15 @@ class DepositSharesTest {
         first.finish(Optional.empty());
         shares.take(member("town", 0), LARGEST);
     }
+
+    @Test
+    void aFailedDepositThatOtherHoldersKeepTakesRoomForAnHour() {
+        for (int failed = 0; failed < 11; failed++) {
+            shares.take(member("town", 0), LARGEST).finishLeavingCopies();
+        }
+        assertThatThrownBy(() -> shares.take(member("town", 0), LARGEST)).hasMessageContaining("no final call names");
+
+        now += Duration.ofHours(1).toMillis();
+        assertThat(fill(member("town", 0), LARGEST)).isEqualTo(11);
+    }
 }
