@@ -41,8 +41,8 @@ class SignInFloodTest {
 
     private final class SlowProvider implements IdentityProvider {
         @Override
-        public URI begin(Attempt attempt, boolean anew) {
-            return persons.begin(attempt, anew);
+        public URI begin(Attempt attempt, boolean mustAuthenticate) {
+            return persons.begin(attempt, mustAuthenticate);
         }
 
         @Override
