@@ -28,12 +28,12 @@ import org.tallystick.spi.transport.Topic;
 /**
  * Serves final blocks and parts of snapshots to peers: at most two requests of a peer at a time, as it may catch up and
  * repair something beside it, and a few megabytes an answer. What a peer asks beyond that is dropped.
+ * {@link ServingTurns} bounds the time that all answers take together.
  */
 public final class BlockServer {
     private static final Logger LOG = LoggerFactory.getLogger(BlockServer.class);
     private static final long BYTES_AN_ANSWER = 4L << 20;
     private static final int BEYOND = 64;
-    private static final int MAX_PER_PEER = 2;
     /** What the frame around blocks may take, and the certificate and header of a block of the largest size. */
     private static final int FRAME = 1 << 20;
 
@@ -45,7 +45,7 @@ public final class BlockServer {
     private final BiConsumer<NodeId, byte[]> answers;
     private final BiConsumer<NodeId, String> penalties;
     private final Consumer<OptionalLong> damaged;
-    private final PeerTaskQueue requests;
+    private final ServingTurns requests;
 
     /**
      * @param answers sends an answer
@@ -59,7 +59,7 @@ public final class BlockServer {
             BiConsumer<NodeId, String> penalties,
             Consumer<OptionalLong> damaged) {
         Executor thread = runtime.serial("serve");
-        this.requests = PeerTaskQueue.ofMessages(thread, MAX_PER_PEER, Integer.MAX_VALUE);
+        this.requests = new ServingTurns(runtime, thread);
         this.chain = chain;
         this.snapshots = new SnapshotServer(runtime, chain, thread, SnapshotServer.BYTES_A_PART);
         this.answers = answers;
@@ -69,7 +69,7 @@ public final class BlockServer {
 
     /** A peer asks. Called from I/O threads. */
     public void request(NodeId peer, byte[] payload) {
-        requests.add(peer, 0, () -> {
+        requests.add(peer, () -> {
             try {
                 answers.accept(peer, answer(SyncCodec.readRequest(payload)));
             } catch (MalformedException e) {

@@ -30,11 +30,6 @@ public final class PeerTaskQueue {
         this.mostOfAll = mostOfAll;
     }
 
-    /** With limits on the number of messages of a peer, and in all, whatever their size. */
-    public static PeerTaskQueue ofMessages(Executor thread, int mostOfAPeer, int mostOfAll) {
-        return new PeerTaskQueue(thread, (long) mostOfAPeer * COST_OF_A_MESSAGE, (long) mostOfAll * COST_OF_A_MESSAGE);
-    }
-
     /** Lowers the bytes of a peer, or raises them again; at least the largest message. */
     void limitBytesOfAPeer(long bytes) {
         limitOfAPeer = bytes;

@@ -3,6 +3,7 @@ package org.tallystick.internal.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,8 @@ class BlockServerTest {
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final List<Long> answered = new ArrayList<>();
+    private long now;
+    private long nanosAnAnswer;
     private LedgerStore store;
     private BlockServer server;
 
@@ -44,16 +47,21 @@ class BlockServerTest {
                 new Class<?>[] {NodeRuntime.class},
                 (proxy, method, values) -> switch (method.getName()) {
                     case "serial" -> queue;
-                    case "nanoTime" -> 0L;
+                    case "nanoTime" -> now;
+                    case "schedule" -> null;
                     default -> throw new AssertionError(method);
                 });
-        server = new BlockServer(
-                runtime, chain, (peer, answer) -> answered.add(idOf(answer)), (peer, reason) -> {}, height -> {});
+        server = new BlockServer(runtime, chain, (peer, answer) -> note(answer), (peer, reason) -> {}, height -> {});
     }
 
     @AfterEach
     void close() {
         store.close();
+    }
+
+    private void note(byte[] answer) {
+        answered.add(idOf(answer));
+        now += nanosAnAnswer;
     }
 
     private static long idOf(byte[] answer) {
@@ -91,5 +99,15 @@ class BlockServerTest {
         server.request(PEER, SyncCodec.request(103, 1, 5));
         serve();
         assertThat(answered).endsWith(102L, 103L);
+    }
+
+    @Test
+    void requestsWithoutEndDoNotKeepTheThreadBusy() {
+        nanosAnAnswer = Duration.ofMillis(100).toNanos();
+        for (long id = 1; id <= 200; id++) {
+            server.request(PEER, SyncCodec.request(id, 1, 5));
+            serve();
+        }
+        assertThat(answered).hasSizeBetween(50, 70);
     }
 }
