@@ -424,12 +424,7 @@ public final class ChainSynchronizer {
                         .filter(last -> last.height() >= target() && !RecoveryBlock.is(last))
                         .ifPresent(tools.newest());
                 claims.reaches(peer, range.last());
-                boolean next = range.blocks()
-                        .get(0)
-                        .header()
-                        .parent()
-                        .equals(tools.chain().head().hash());
-                if (next && part.isPresent() && line.isEmpty() && plan.isIdle()) {
+                if (part.isPresent() && line.isContinuedBy(range)) { // waits for no request: liars may hold them all
                     plan.hold(range);
                     line.next();
                 } else {

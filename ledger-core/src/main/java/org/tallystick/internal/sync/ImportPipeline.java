@@ -62,9 +62,16 @@ final class ImportPipeline {
         return underWay == 0;
     }
 
-    /** Whether nothing is being imported, nor anything left of what a peer gave. */
-    boolean isEmpty() {
-        return underWay == 0 && active == null;
+    /** Whether some blocks come next: after those in this pipeline, or after the last final one if it is empty. */
+    boolean isContinuedBy(Range range) {
+        if (underWay > 0 || active != null) {
+            return range.first() == reach() + 1;
+        }
+        return range.blocks()
+                .get(0)
+                .header()
+                .parent()
+                .equals(tools.chain().head().hash());
     }
 
     /** Up to this height blocks are final or in this pipeline, without a gap. */

@@ -373,4 +373,17 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         run(Duration.ofSeconds(1));
         assertThat(imported.get(2).get(0).header().height()).isEqualTo(1);
     }
+
+    @Test
+    void liarsThatTakeAllRequestsDoNotDelayBlocksThatAreAnnounced() {
+        importsAtOnce = false;
+        connect(FIRST, 0);
+        lieFor(Duration.ofMillis(500), 20);
+
+        syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(1, 1))));
+        syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(2, 2))));
+        run(Duration.ofMillis(1));
+
+        assertThat(imported).extracting(part -> part.get(0).header().height()).containsExactly(1L, 2L);
+    }
 }
