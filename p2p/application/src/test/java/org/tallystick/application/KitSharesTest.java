@@ -29,7 +29,7 @@ import org.tallystick.projection.SqlProjection;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KitSharesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int WORKERS = 64;
+    private static final int WORKERS = 88;
     private static final int WORKERS_FOR_A_PERSON = 16;
     private static final int CONNECTIONS_FOR_LISTS = 4;
 
@@ -119,7 +119,7 @@ class KitSharesTest {
     void onePersonWithManyKeysLeavesWorkersToColleagues() throws Exception {
         ApplicationClient colleague = fixture.staff(0, "Anna", "officer");
         List<Future<String>> flood = new ArrayList<>();
-        for (int keys = 0; keys < WORKERS / WORKERS_FOR_A_PERSON; keys++) {
+        for (int keys = 0; keys * WORKERS_FOR_A_PERSON < WORKERS; keys++) {
             ApplicationClient key = fixture.staff(0, "Mallory", "officer");
             for (int call = 0; call < WORKERS_FOR_A_PERSON; call++) {
                 flood.add(callers.submit(() -> key.call(new Linger())));

@@ -39,7 +39,7 @@ import org.tallystick.projection.SqlProjection;
 /** Ties an application to a ledger, a projection and a gateway, and owns its threads. Safe for use by several threads. */
 public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
-    private static final int WORKERS = 64;
+    private static final int WORKERS = OperationDispatcher.WORKERS;
     static final int WORKERS_FOR_A_KEY = 16; // and for all keys of a person together
     private static final int WORKERS_FOR_DOCUMENTS = 4;
     private static final int MAX_QUEUED = 1_024;

@@ -57,17 +57,18 @@ final class OperationDispatcher {
     /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
     private static final int MAX_OF_KNOWN = 100_000;
 
-    /** Of the 64 workers. Those beyond both are for staff, and for the accounts that the organisation has admitted. */
     private static final int WORKERS_FOR_GUESTS = 24;
-
     private static final int WORKERS_FOR_REGULARS = 24;
+    private static final int WORKERS_FOR_ADMITTED = 32;
 
-    /** For all who are not staff. An organisation may admit any number of shops, and a few must not shut its own desk. */
-    private static final int WORKERS_FOR_OTHERS = 56;
+    /** Staff may use any worker, and these are theirs alone. */
+    private static final int WORKERS_FOR_STAFF = 8;
+
+    static final int WORKERS = WORKERS_FOR_GUESTS + WORKERS_FOR_REGULARS + WORKERS_FOR_ADMITTED + WORKERS_FOR_STAFF;
 
     private final RunningKit kit;
     private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
-    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS, WORKERS_FOR_OTHERS);
+    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS, WORKERS_FOR_ADMITTED);
     private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
@@ -95,9 +96,12 @@ final class OperationDispatcher {
             AccountId account = from.account();
             Caller caller = new Caller(kit, account, from.origin(), kit.personOf(account));
             Supplier<CompletableFuture<Bytes>> work = () -> inPlace(operation, caller, json);
-            return caller.isStaff()
-                    ? persons.serve(caller.person().orElseThrow(), work)
-                    : guests.serve(from.origin(), () -> isAdmitted(account), () -> regulars.test(account), work);
+            if (caller.isStaff()) {
+                return persons.serve(caller.person().orElseThrow(), work);
+            }
+            return isAdmitted(account)
+                    ? guests.serveAdmitted(account, work)
+                    : guests.serve(from.origin(), () -> regulars.test(account), work);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }

@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 
 class GuestRoomTest {
     private static final List<String> ORIGIN = List.of("address");
@@ -16,11 +19,11 @@ class GuestRoomTest {
     private final GuestRoom room = new GuestRoom(1, 1, 3);
 
     private String asGuest(Supplier<String> work) {
-        return room.serve(ORIGIN, () -> false, () -> false, work);
+        return room.serve(ORIGIN, () -> false, work);
     }
 
     private String asRegular(Supplier<String> work) {
-        return room.serve(ORIGIN, () -> false, () -> true, work);
+        return room.serve(ORIGIN, () -> true, work);
     }
 
     @Test
@@ -32,7 +35,7 @@ class GuestRoomTest {
 
     @Test
     void aFullRoomServesAnAdmittedAccount() {
-        assertThat(asGuest(() -> room.serve(ORIGIN, () -> true, () -> false, () -> "till")))
+        assertThat(asGuest(() -> asRegular(() -> room.serveAdmitted(shop(1), () -> "till"))))
                 .isEqualTo("till");
     }
 
@@ -46,7 +49,7 @@ class GuestRoomTest {
     void oneAddressLeavesSeatsOfBothSortsToOthers() {
         GuestRoom larger = new GuestRoom(2, 2, 5);
         BiFunction<String, Supplier<String>, String> regular =
-                (address, work) -> larger.serve(List.of(address), () -> false, () -> true, work);
+                (address, work) -> larger.serve(List.of(address), () -> true, work);
         UnaryOperator<Supplier<String>> afterTwoOfMallory =
                 work -> () -> regular.apply("mallory", () -> regular.apply("mallory", work));
 
@@ -58,15 +61,28 @@ class GuestRoomTest {
                 .isEqualTo("both");
     }
 
-    private String asAdmitted(Supplier<String> work) {
-        return room.serve(ORIGIN, () -> true, () -> false, work);
+    private static String holding(GuestRoom room, List<Integer> shops, Supplier<String> work) {
+        return shops.isEmpty()
+                ? work.get()
+                : room.serveAdmitted(shop(shops.get(0)), () -> holding(room, shops.subList(1, shops.size()), work));
+    }
+
+    private static AccountId shop(int number) {
+        return new AccountId(Sha256.hash(Bytes.utf8("shop " + number)));
     }
 
     @Test
-    void admittedAccountsLeaveWorkersToStaff() {
-        assertThatThrownBy(() -> asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> "fourth")))))
-                .hasMessageContaining("for staff");
-        assertThat(asAdmitted(() -> asAdmitted(() -> asAdmitted(() -> "third"))))
-                .isEqualTo("third");
+    void admittedAccountsLeaveAllSeatsOfGuestsAndHaveABoundToo() {
+        assertThat(holding(room, List.of(1, 2, 3), () -> asGuest(() -> asRegular(() -> "parent"))))
+                .isEqualTo("parent");
+        assertThatThrownBy(() -> holding(room, List.of(1, 2, 3, 4), () -> "fourth"))
+                .isInstanceOf(LedgerBusyException.class);
+    }
+
+    @Test
+    void oneAdmittedAccountLeavesSeatsToTheOthers() {
+        assertThatThrownBy(() -> holding(room, List.of(1, 1, 1), () -> "third"))
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(holding(room, List.of(1, 1, 2), () -> "other")).isEqualTo("other");
     }
 }
