@@ -90,7 +90,9 @@ module org.tallystick.core {
             org.tallystick.storage;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,
-            org.tallystick.ballot;
+            org.tallystick.application,
+            org.tallystick.ballot,
+            org.tallystick.signers;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;
     exports org.tallystick.internal.node to

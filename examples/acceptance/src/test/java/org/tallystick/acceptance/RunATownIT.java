@@ -44,6 +44,7 @@ import org.tallystick.examples.municipality.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.ChildJvm;
@@ -283,7 +284,7 @@ class RunATownIT {
         Files.writeString(
                 directory.resolve("softhsm2.conf"),
                 "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")));
-        Files.writeString(directory.resolve("pin"), "2718");
+        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("pin"), "2718"));
         outside("softhsm2-util --init-token --free --label town --so-pin 5678 --pin 2718");
         outside(
                 "pkcs11-tool --module /usr/lib/softhsm/libsofthsm2.so --login --pin 2718 --keypairgen --key-type EC:edwards25519 --label service");

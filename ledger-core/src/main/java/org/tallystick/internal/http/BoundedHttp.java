@@ -1,20 +1,16 @@
 package org.tallystick.internal.http;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
@@ -22,8 +18,7 @@ import org.tallystick.model.SafeText;
  * Asks a server that may be hostile: the whole exchange has a time limit, the answer has a size limit, and a redirect
  * is not followed. Messages name only the host, since the rest of an address often holds a password or an API key.
  *
- * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17. That class limits single
- * reads only, so each exchange has a thread of its own, which the caller can leave behind.
+ * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17.
  */
 public final class BoundedHttp {
     private static final String PROBLEM = "application/problem+json";
@@ -66,40 +61,32 @@ public final class BoundedHttp {
 
     private Answer ask(URI address, Optional<Content> request) throws IOException {
         Exchange exchange = new Exchange(address);
-        FutureTask<Answer> answer = new FutureTask<>(() -> exchange.run(request));
-        Thread thread = new Thread(answer, "tallystick-" + purpose + "-" + address.getHost());
-        thread.setDaemon(true);
-        thread.start();
+        String thread = "tallystick-" + purpose + "-" + address.getHost();
         try {
-            Answer whole = answer.get(timeoutMillis, TimeUnit.MILLISECONDS);
-            thread.join();
-            return whole;
-        } catch (ExecutionException e) {
-            throw new IOException(hostOf(address) + " gave no answer: " + reason(e.getCause()), e.getCause());
-        } catch (TimeoutException e) {
-            exchange.abandon();
-            throw new IOException(hostOf(address) + " gave no answer: timed out after " + timeoutMillis + " ms", e);
-        } catch (InterruptedException e) {
-            exchange.abandon();
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + hostOf(address));
+            return exchange.timed.run(thread, Duration.ofMillis(timeoutMillis), () -> exchange.run(request));
+        } catch (IOException | RuntimeException e) {
+            if (e.getClass() == InterruptedIOException.class) {
+                throw e;
+            }
+            throw new IOException(hostOf(address) + " gave no answer: " + reason(e), e);
         }
     }
 
-    private static String reason(Throwable failure) {
-        return SafeText.line(failure.getClass() == IOException.class ? failure.getMessage() : failure.toString(), 200);
+    private static String reason(Exception failure) {
+        boolean isPlain = failure.getClass() == IOException.class || failure instanceof SocketTimeoutException;
+        return SafeText.line(isPlain ? String.valueOf(failure.getMessage()) : failure.toString(), 200);
     }
 
     /** One request and its answer. */
     private final class Exchange {
         private final URI address;
         private final HttpURLConnection connection;
-        private volatile boolean readingBody;
-        private volatile boolean abandoned;
+        private final TimedExchange timed;
 
         Exchange(URI address) throws IOException {
             this.address = address;
             this.connection = (HttpURLConnection) address.toURL().openConnection();
+            this.timed = new TimedExchange(connection);
         }
 
         Answer run(Optional<Content> request) throws IOException {
@@ -108,9 +95,7 @@ public final class BoundedHttp {
                 if (request.isPresent()) {
                     send(request.get());
                 }
-                requireWanted();
-                int status = connection.getResponseCode();
-                readingBody = true;
+                int status = timed.status();
                 if (status == HttpURLConnection.HTTP_OK) {
                     return new Answer(status, read(connection.getInputStream()));
                 }
@@ -118,18 +103,6 @@ public final class BoundedHttp {
                 return new Answer(status, problem == null ? Bytes.EMPTY : read(problem));
             } finally {
                 connection.disconnect();
-            }
-        }
-
-        /** Closing would wait for a read of the body; that read ends the exchange itself when it returns. */
-        void abandon() {
-            abandoned = true;
-            try {
-                if (!readingBody) {
-                    connection.disconnect();
-                }
-            } catch (RuntimeException closedMeanwhile) {
-                // The JDK's connection is not safe for two threads; the exchange has just closed it itself.
             }
         }
 
@@ -153,28 +126,13 @@ public final class BoundedHttp {
                     request.bytes().size()); // else the JDK repeats a failed POST unasked
             connection.setRequestProperty("Content-Type", request.type());
             try (OutputStream output = connection.getOutputStream()) {
-                requireWanted();
+                timed.requireWanted();
                 output.write(request.bytes().toArray());
             }
         }
 
         private Bytes read(InputStream input) throws IOException {
-            ByteArrayOutputStream body = new ByteArrayOutputStream();
-            byte[] buffer = new byte[8192];
-            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
-                requireWanted();
-                body.write(buffer, 0, count);
-                if (body.size() > maxAnswerBytes) {
-                    throw new IOException("more than " + maxAnswerBytes + " bytes");
-                }
-            }
-            return Bytes.wrap(body.toByteArray());
-        }
-
-        private void requireWanted() throws IOException {
-            if (abandoned) {
-                throw new IOException("abandoned");
-            }
+            return Bytes.wrap(timed.read(input, maxAnswerBytes));
         }
     }
 }

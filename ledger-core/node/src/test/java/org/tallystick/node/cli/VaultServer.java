@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 /** A real Vault with TLS, a transit engine, and the policy of the guide. */
 final class VaultServer {
@@ -69,7 +70,7 @@ final class VaultServer {
     String newToken(String file, String period) throws IOException, InterruptedException {
         String answer = post("auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
         String token = find("\"client_token\":\"([^\"]+)", answer);
-        Files.writeString(home.resolve(file), token + "\n");
+        OwnerOnlyFile.restrict(Files.writeString(home.resolve(file), token + "\n"));
         return token;
     }
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.signers.DeviceException;
 
 /** Reads a PIN or a token when it is needed, so that a new one takes effect without a restart. */
@@ -24,6 +25,7 @@ final class SecretFile {
             throw new DeviceException(attribute + " names no regular file");
         }
         try (InputStream input = Files.newInputStream(file)) {
+            requireClosedToOthers(file, attribute);
             byte[] content = input.readNBytes(MAX_BYTES);
             int end = 0;
             while (end < content.length && content[end] != '\n' && content[end] != '\r') {
@@ -37,6 +39,15 @@ final class SecretFile {
             return line;
         } catch (IOException e) {
             throw new DeviceException("the file of " + attribute + " cannot be read", e);
+        }
+    }
+
+    /** Its group may read it, as Vault Agent and Kubernetes arrange. */
+    private static void requireClosedToOthers(Path file, String attribute) throws IOException {
+        if (OwnerOnlyFile.exposure(file).stream()
+                .anyMatch(permission -> permission.name().startsWith("OTHERS_"))) {
+            throw new DeviceException("the file of " + attribute
+                    + " is accessible to every user; restrict it to its owner, for example with chmod 600");
         }
     }
 }

@@ -23,6 +23,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.http.TimedExchange;
+import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
 /**
@@ -34,6 +36,11 @@ final class VaultClient {
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_ERROR_LENGTH = 200;
     private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
+
+    /** Connecting, TLS and the answer may each take almost one timeout. */
+    private static final int TIMEOUTS_AN_EXCHANGE = 3;
+
+    private record Reply(int status, Bytes body) {}
 
     private final VaultAddress address;
     private final int timeoutMillis;
@@ -58,20 +65,33 @@ final class VaultClient {
         String token = token();
         try {
             HttpURLConnection connection = open(path, token);
-            if (body.isPresent()) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", "application/json");
-                try (OutputStream output = connection.getOutputStream()) {
-                    output.write(body.get().getBytes(StandardCharsets.UTF_8));
-                }
+            TimedExchange timed = new TimedExchange(connection);
+            Duration limit = Duration.ofMillis(timeoutMillis).multipliedBy(TIMEOUTS_AN_EXCHANGE);
+            Reply reply = timed.run("tallystick-signer-vault", limit, () -> send(connection, timed, body));
+            last = connection; // one that was left behind closes itself
+            if (reply.status() != HttpURLConnection.HTTP_OK) {
+                throw new DeviceException(
+                        refusal(reply.status(), path) + errorsIn(reply.body().toArray(), token));
             }
-            int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) {
-                throw new DeviceException(refusal(status, path) + errorsIn(read(connection.getErrorStream()), token));
-            }
-            return JsonText.parse(read(connection.getInputStream()));
+            return JsonText.parse(reply.body().toArray());
         } catch (IOException e) {
             throw new DeviceException("Vault cannot be reached: " + e, e);
+        }
+    }
+
+    private static Reply send(HttpURLConnection connection, TimedExchange timed, Optional<String> body)
+            throws IOException {
+        if (body.isPresent()) {
+            connection.setDoOutput(true);
+            connection.setRequestProperty("Content-Type", "application/json");
+            try (OutputStream output = connection.getOutputStream()) {
+                output.write(body.get().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        int status = timed.status();
+        try (InputStream answer =
+                status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream()) {
+            return new Reply(status, answer == null ? Bytes.EMPTY : Bytes.wrap(timed.read(answer, MAX_ANSWER_BYTES)));
         }
     }
 
@@ -86,21 +106,21 @@ final class VaultClient {
     }
 
     private HttpURLConnection open(String path, String token) throws IOException {
-        last = (HttpURLConnection)
+        HttpURLConnection connection = (HttpURLConnection)
                 address.server().resolve("/v1/" + path).toURL().openConnection();
-        if (last instanceof HttpsURLConnection secure) {
+        if (connection instanceof HttpsURLConnection secure) {
             tls = tls == null ? trusting(address.caFile()) : tls;
             secure.setSSLSocketFactory(tls);
             secure.setHostnameVerifier((host, session) -> false); // asked only about a name that does not fit
         }
-        last.setInstanceFollowRedirects(false); // the token would go wherever the answer points
-        last.setUseCaches(false);
-        last.setConnectTimeout(timeoutMillis);
-        last.setReadTimeout(timeoutMillis);
-        last.setRequestProperty("X-Vault-Token", token);
-        last.setRequestProperty("X-Vault-Request", "true");
-        address.namespace().ifPresent(name -> last.setRequestProperty("X-Vault-Namespace", name));
-        return last;
+        connection.setInstanceFollowRedirects(false); // the token would go wherever the answer points
+        connection.setUseCaches(false);
+        connection.setConnectTimeout(timeoutMillis);
+        connection.setReadTimeout(timeoutMillis);
+        connection.setRequestProperty("X-Vault-Token", token);
+        connection.setRequestProperty("X-Vault-Request", "true");
+        address.namespace().ifPresent(name -> connection.setRequestProperty("X-Vault-Namespace", name));
+        return connection;
     }
 
     private static SSLSocketFactory trusting(Optional<Path> caFile) {
@@ -125,15 +145,6 @@ final class VaultClient {
             }
         }
         return store;
-    }
-
-    private static byte[] read(InputStream answer) throws IOException {
-        if (answer == null) {
-            return new byte[0];
-        }
-        try (answer) {
-            return answer.readNBytes(MAX_ANSWER_BYTES);
-        }
     }
 
     private String refusal(int status, String path) {

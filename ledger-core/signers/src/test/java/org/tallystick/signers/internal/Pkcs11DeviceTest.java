@@ -28,7 +28,7 @@ class Pkcs11DeviceTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        Files.writeString(directory.resolve("module.so"), "");
+        SecretFiles.write(directory.resolve("module.so"), "");
         writePin(FakeCryptoki.PIN + "\r\n");
     }
 
@@ -39,7 +39,7 @@ class Pkcs11DeviceTest {
 
     private void writePin(String pin) throws IOException {
         Files.setLastModifiedTime(
-                Files.writeString(directory.resolve("pin"), pin), FileTime.fromMillis(1_000 * ++pinVersion));
+                SecretFiles.write(directory.resolve("pin"), pin), FileTime.fromMillis(1_000 * ++pinVersion));
     }
 
     private Device device(String path) {

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +23,7 @@ class SecretFileTest {
 
     private String firstLineOf(String content) throws IOException {
         return new String(
-                SecretFile.firstLine(Files.writeString(directory.resolve("pin"), content), "pin-source"), UTF_8);
+                SecretFile.firstLine(SecretFiles.write(directory.resolve("pin"), content), "pin-source"), UTF_8);
     }
 
     @ParameterizedTest
@@ -45,6 +48,20 @@ class SecretFileTest {
             assertThatThrownBy(() -> SecretFile.firstLine(noFile, "pin-source"))
                     .hasMessage("pin-source names no regular file")
                     .hasNoCause();
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aSecretThatIsOpenToEveryUserIsRefused() throws IOException {
+        Path file = SecretFiles.write(directory.resolve("pin"), "1234");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        assertThat(SecretFile.firstLine(file, "pin-source")).hasSize(4);
+        for (String mode : List.of("rw-r--r--", "rw-----w-")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+            assertThatThrownBy(() -> SecretFile.firstLine(file, "pin-source"))
+                    .isInstanceOf(DeviceException.class)
+                    .hasMessageContaining("chmod 600");
         }
     }
 }

@@ -6,20 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Bytes;
+import org.tallystick.signers.DeviceException;
 
 /** With {@link VaultClient}, against a server that answers as told. */
 class VaultDeviceTest {
@@ -41,7 +48,7 @@ class VaultDeviceTest {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", this::answer);
         server.start();
-        Files.writeString(directory.resolve("token"), "s3cret\n");
+        SecretFiles.write(directory.resolve("token"), "s3cret\n");
         String address = "vault:http://127.0.0.1:" + server.getAddress().getPort()
                 + "/org/transit/keys/k?token-file=token&version=2";
         device = new VaultDevice(VaultAddress.parse(address, directory), Duration.ofSeconds(30));
@@ -69,7 +76,7 @@ class VaultDeviceTest {
     @Test
     void theVersionAndThePresentTokenAreSent() throws IOException {
         assertThat(device.connect().encoded()).isEqualTo(Bytes.wrap(new byte[32]));
-        Files.writeString(directory.resolve("token"), "newer");
+        SecretFiles.write(directory.resolve("token"), "newer");
         answers.put("/v1/org/transit/sign/k", "{'data':{'signature':'vault:v2:AQI='}}");
         assertThat(device.sign(new byte[] {1})).isEqualTo(Bytes.fromHex("0102"));
         assertThat(requests).last().isEqualTo("/v1/org/transit/sign/k newer {\"input\":\"AQ==\",\"key_version\":2}");
@@ -92,7 +99,7 @@ class VaultDeviceTest {
         status = 403;
         answers.put(KEY, "{'errors':['s3cret is\\n invalid']}");
         assertThatThrownBy(device::connect).hasMessageContaining("has expired").hasMessageEndingWith("(… is invalid)");
-        Files.writeString(directory.resolve("token"), "s3cret\0x");
+        SecretFiles.write(directory.resolve("token"), "s3cret\0x");
         assertThatThrownBy(device::connect).hasMessageEndingWith("is no token");
     }
 
@@ -109,5 +116,34 @@ class VaultDeviceTest {
         assertThatThrownBy(device::connect).hasMessageContaining("its type is aes256-gcm96");
         answers.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'3':{}}}}");
         assertThatThrownBy(device::connect).hasMessageContaining("no version 2");
+    }
+
+    /** Sends the beginning of an answer, and then a byte now and then until the client hangs up. */
+    private static void drip(ServerSocket listener, String beginning) {
+        try (Socket client = listener.accept()) {
+            client.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
+            while (true) {
+                client.getOutputStream().write('a');
+                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            }
+        } catch (IOException hungUp) {
+            // The test waits for this.
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 200 OK\r\nX-Drip: ", "HTTP/1.1 200 OK\r\nContent-Length: 999999\r\n\r\n"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aVaultThatDripsDoesNotHoldTheThread(String beginning) throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> drip(listener, beginning)).start();
+            String address = "vault:http://127.0.0.1:" + listener.getLocalPort() + "/transit/keys/k?token-file=token";
+            Device slow = new VaultDevice(VaultAddress.parse(address, directory), Duration.ofMillis(100));
+
+            assertThatThrownBy(slow::connect)
+                    .isInstanceOf(DeviceException.class)
+                    .hasMessageContaining("timed out");
+            slow.close();
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Pattern;
+import org.tallystick.internal.http.TimedExchange;
 
 /**
  * Requests to a provider, bounded in time and size. Follows no redirect. Thread-safe.
@@ -60,9 +61,18 @@ public final class ProviderHttp {
         }
         Instant deadline = clock.instant().plus(timeout);
         HttpURLConnection connection = (HttpURLConnection) request.getURL().openConnection();
+        TimedExchange timed = new TimedExchange(connection);
+        // Headers that drip never reach the deadline of the body.
+        return timed.run(
+                "tallystick-openid", timeout.multipliedBy(2), () -> exchange(request, connection, timed, deadline));
+    }
+
+    private HTTPResponse exchange(
+            HTTPRequest request, HttpURLConnection connection, TimedExchange timed, Instant deadline)
+            throws IOException {
         try {
             write(request, connection);
-            int status = connection.getResponseCode();
+            int status = timed.status();
             if (status < 0 || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_ERROR) {
                 throw new IOException(request.getURI() + " answers with status " + status);
             }
