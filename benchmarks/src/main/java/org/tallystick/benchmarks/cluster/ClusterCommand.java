@@ -15,10 +15,12 @@ import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
+import org.tallystick.benchmarks.cluster.workload.WorkloadOptions;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.crypto.SignatureProvider;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -30,9 +32,9 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",
-            "Starts each node in a process of its own on this machine, sends signed token transfers,"
-                    + " and checks at the end that every node holds the same, that every"
-                    + " acknowledged transfer is there exactly once, and that no money came or went.",
+            "Starts each node in a process of its own on this machine, sends signed token transfers"
+                    + " or another workload, and checks at the end that every node holds the same, that every"
+                    + " acknowledged write is there exactly once, and that state and reads are those that follow from the writes.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -72,7 +74,7 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "C",
-            description = "Closed loop: each of C clients waits until its transfer is final before it makes the next."
+            description = "Closed loop: each of C clients waits until its request has ended before it makes the next."
                     + " Default: 50, unless --rate is given.")
     private int clients;
 
@@ -80,7 +82,7 @@ public final class ClusterCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "R",
             description =
-                    "Open loop: R transfers a second, whatever becomes of them, each timed from the moment at which it was"
+                    "Open loop: R requests a second, whatever becomes of them, each timed from the moment at which it was"
                             + " due. One that a node refuses because it is busy is counted as refused, and not sent again.")
     private double rate;
 
@@ -93,17 +95,13 @@ public final class ClusterCommand implements Callable<Integer> {
                             + " --duration, once the one before has ended.")
     private List<Double> loads = List.of();
 
-    @Option(
-            names = "--payload",
-            paramLabel = "BYTES",
-            description =
-                    "Call data of a transfer; a memo fills what it does not need itself. Default: ${DEFAULT-VALUE}.")
-    private int payload = 256;
+    @Mixin
+    private WorkloadOptions workload;
 
     @Option(
             names = "--accounts",
             paramLabel = "A",
-            description = "Accounts that transfer to each other. Default: 1000, or as many as clients.")
+            description = "Accounts that sign the writes. Default: 1000, or as many as clients.")
     private int accounts;
 
     @Option(
@@ -197,7 +195,7 @@ public final class ClusterCommand implements Callable<Integer> {
                     clientCount,
                     rate,
                     loads,
-                    payload,
+                    workload.spec(),
                     accounts == 0 ? Math.max(1_000, clientCount) : accounts,
                     warmup,
                     duration,
@@ -223,7 +221,13 @@ public final class ClusterCommand implements Callable<Integer> {
     private static int run(ClusterOptions options, Path directory, PrintWriter out, PrintWriter err)
             throws IOException, InterruptedException, ClusterException {
         ClusterSetup setup = ClusterSetup.openOrCreate(
-                directory, options.engine(), options.nodes(), options.accounts(), options.keep(), options.open());
+                directory,
+                options.engine(),
+                options.nodes(),
+                options.accounts(),
+                options.keep(),
+                options.open(),
+                options.workload().kind().contract());
         ClusterRun run = new ClusterRun(options, setup, err);
         Thread hook = new Thread(run::close, "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);

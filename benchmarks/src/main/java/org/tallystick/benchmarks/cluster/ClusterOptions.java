@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
+import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import org.tallystick.crypto.SignatureProvider;
 
 /**
@@ -15,10 +16,10 @@ import org.tallystick.crypto.SignatureProvider;
  * @param open whether the network has fees, and validators that stake elects
  * @param nodes how many nodes, from 1 to 31
  * @param clients clients of the closed loop; 0 with an open loop
- * @param rate transfers a second of the open loop; 0 with a closed loop
+ * @param rate requests a second of the open loop; 0 with a closed loop
  * @param loads parts of the closed loop's throughput that are offered after it, in open loops one after another
- * @param payload bytes of call data in a transfer, at least; what it does not need itself is a memo
- * @param accounts accounts that transfer to each other, at least 2 and at least as many as clients
+ * @param workload what the clients call and ask
+ * @param accounts accounts that sign the writes, at least 2 and at least as many as clients
  * @param warmup load that is not counted
  * @param duration load that is counted
  * @param crypto who checks signatures
@@ -36,7 +37,7 @@ record ClusterOptions(
         int clients,
         double rate,
         List<Double> loads,
-        int payload,
+        WorkloadSpec workload,
         int accounts,
         Duration warmup,
         Duration duration,
@@ -56,7 +57,6 @@ record ClusterOptions(
         loads = List.copyOf(loads);
         require(loads.stream().allMatch(load -> load > 0 && load <= 10), "--loads must be above 0 and at most 10 each");
         require(loads.isEmpty() || (clients > 0 && !chaos), "--loads goes with --clients and without --chaos");
-        require(payload >= 0 && payload <= 1_024, "--payload must be from 0 to 1024");
         require(accounts >= 2 && accounts <= 100_000, "--accounts must be from 2 to 100000");
         require(!open || engine == ClusterEngine.BFT, "--network open needs the engine bft");
         require(!open || accounts <= OpenNetwork.MAX_ACCOUNTS, "--network open takes at most 5000 accounts");
@@ -65,6 +65,7 @@ record ClusterOptions(
         require(
                 !duration.isNegative() && !duration.isZero() && duration.toHours() < 240,
                 "--duration must be positive");
+        require(!chaos || workload.reads() < 1, "--chaos needs some writes, so --reads below 1");
         require(!chaos || nodes >= 4, "--chaos needs at least 4 nodes, as fewer cannot do without one");
     }
 

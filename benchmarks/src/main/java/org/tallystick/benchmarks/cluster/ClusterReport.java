@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
 import org.tallystick.benchmarks.cluster.load.Meter;
@@ -19,7 +20,7 @@ import org.tallystick.contract.staking.StakingRecords.Summary;
  * @param options what was asked for
  * @param limits what the machine can do at best
  * @param measured what came of the load, and then of each of {@link ClusterOptions#loads}
- * @param firstFinalMillis from the start of the first node's process to the first final transfer
+ * @param firstFinalMillis from the start of the first node's process to the first final write
  * @param restarts processes started beyond the first of each node
  * @param verdict what the check found
  * @param diskBytesPerTransaction growth of a node's directory for each final transaction of this run, the mean of the nodes
@@ -46,7 +47,7 @@ record ClusterReport(
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("nodes", options.nodes());
         fields.put("engine", options.engine().id());
-        fields.put("payload", options.payload());
+        fields.putAll(options.workload().fields());
         fields.put("warmup_s", Measurement.round(options.warmup().toMillis() / 1000.0, 3));
         fields.putAll(measured.get(0).fields(limits, options.nodes()));
         if (options.clients() == 1 && options.engine() == ClusterEngine.BFT) {
@@ -61,7 +62,8 @@ record ClusterReport(
         fields.put("roots_equal", verdict.rootsEqual());
         fields.put("lost", verdict.lost());
         fields.put("duplicated", verdict.duplicated());
-        fields.put("balance_conserved", verdict.balanceConserved());
+        fields.put("balance_conserved", verdict.stateAsModelled());
+        fields.put("reads_checked", verdict.readsChecked());
         fields.put("bytes_on_disk_per_tx", Measurement.round(diskBytesPerTransaction, 1));
         fields.put("good", verdict.good());
         fields.put("rejected_but_final", verdict.rejectedButFinal());
@@ -112,56 +114,37 @@ record ClusterReport(
     /** The result for people: at most 20 lines of at most 80 columns, the last of which is the verdict. */
     List<String> lines() {
         Measurement first = measured.get(0);
-        Meter.Counts seen = first.seen();
-        List<String> lines = new ArrayList<>();
-        lines.add(format(
-                "%s, %d nodes, %s, %d bytes of call data, %.0f s, seed %d",
-                options.engine().id(),
-                options.nodes(),
-                first.load(),
-                options.payload(),
-                first.seconds(),
-                options.seed()));
-        row(lines, "throughput", "%,.0f transfers/s", first.throughput());
-        row(
-                lines,
-                "finality",
-                "p50 %.1f ms, p99 %.1f ms, max %.1f ms",
-                first.finalityMillis(50),
-                first.finalityMillis(99),
-                first.finalityMillis(100));
-        row(
-                lines,
-                "transfers",
-                "%,d final, %,d busy, %,d rejected, %,d indeterminate",
-                seen.acknowledged(),
-                seen.refused(),
-                seen.rejected(),
-                seen.indeterminate());
+        String noun = options.workload().noun();
+        String write = options.workload().isPlain() ? noun : "write";
+        List<String> lines = options.workload().isPlain() ? transferLines(first) : workloadLines(first);
         for (int i = 1; i < Math.min(measured.size(), MAX_STEPS + 1); i++) {
             Measurement step = measured.get(i);
+            boolean onlyReads = options.workload().reads() == 1;
             row(
                     lines,
                     step.load(),
-                    "%,.0f transfers/s, p50 %.1f ms, p99 %.1f ms",
-                    step.throughput(),
-                    step.finalityMillis(50),
-                    step.finalityMillis(99));
+                    "%,.0f %ss/s, p50 %.1f ms, p99 %.1f ms",
+                    step.requestsPerSecond(),
+                    noun,
+                    onlyReads ? step.readMillis(50) : step.finalityMillis(50),
+                    onlyReads ? step.readMillis(99) : step.finalityMillis(99));
         }
         row(
                 lines,
-                "per transfer",
-                "%.2f ms of processor time, %.0f bytes on each disk",
+                "per " + noun,
+                "%.2f ms of processor time, %.0f bytes on each disk%s",
                 first.coreMillis(),
-                diskBytesPerTransaction);
+                diskBytesPerTransaction,
+                options.workload().isPlain() ? "" : " a write");
         row(lines, "memory", "at most %,d MB per node", first.residentMax());
         row(
                 lines,
                 "machine",
-                "%d processors could verify %,.0f transfers/s",
+                "%d processors could verify %,.0f %ss/s",
                 limits.processors(),
-                limits.checks().batched() / options.nodes());
-        row(lines, "start", "first transfer final after %.1f s", firstFinalMillis / 1000.0);
+                limits.checks().batched() / options.nodes(),
+                write);
+        row(lines, "start", "first %s final after %.1f s", write, firstFinalMillis / 1000.0);
         staking.ifPresent(summary -> stakeRow(lines, summary));
         chaos.ifPresent(result -> row(
                 lines,
@@ -173,11 +156,80 @@ record ClusterReport(
         verdict.problems().stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));
         lines.add(
                 verdict.good()
-                        ? format("PASSED: %,d blocks alike on all nodes, no transfer lost or doubled", verdict.height())
+                        ? format(
+                                "PASSED: %,d blocks alike on all nodes, no %s lost or doubled", verdict.height(), write)
                         : format(
                                 "FAILED: %d problems; --json FILE lists them",
                                 verdict.problems().size()));
         return lines;
+    }
+
+    private List<String> transferLines(Measurement first) {
+        Meter.Counts seen = first.seen();
+        List<String> lines = new ArrayList<>();
+        lines.add(heading(first, options.workload().size() + " bytes of call data, "));
+        row(lines, "throughput", "%,.0f transfers/s", first.throughput());
+        latencyRow(lines, "finality", first::finalityMillis);
+        row(
+                lines,
+                "transfers",
+                "%,d final, %,d busy, %,d rejected, %,d indeterminate",
+                seen.acknowledged(),
+                seen.refused(),
+                seen.rejected() + seen.reverted(),
+                seen.indeterminate());
+        return lines;
+    }
+
+    private List<String> workloadLines(Measurement first) {
+        Meter.Counts writes = first.seen();
+        Meter.Counts reads = first.reads();
+        List<String> lines = new ArrayList<>();
+        lines.add(heading(first, ""));
+        row(lines, "workload", "%s", options.workload().text());
+        row(
+                lines,
+                "throughput",
+                "%,.0f requests/s, %,.0f of them reads",
+                first.requestsPerSecond(),
+                first.readsPerSecond());
+        if (writes.submitted() > 0) {
+            latencyRow(lines, "writes take", first::finalityMillis);
+        }
+        if (reads.submitted() > 0) {
+            latencyRow(lines, "reads take", first::readMillis);
+        }
+        row(
+                lines,
+                "completed",
+                "%,d writes succeeded, %,d reverted; %,d reads",
+                writes.acknowledged(),
+                writes.reverted(),
+                reads.acknowledged());
+        row(
+                lines,
+                "not completed",
+                "%,d busy, %,d rejected, %,d indeterminate",
+                writes.refused() + reads.refused(),
+                writes.rejected() + reads.rejected(),
+                writes.indeterminate() + reads.indeterminate());
+        return lines;
+    }
+
+    private String heading(Measurement first, String detail) {
+        return format(
+                "%s, %d nodes, %s, %s%.0f s, seed %d",
+                options.engine().id(), options.nodes(), first.load(), detail, first.seconds(), options.seed());
+    }
+
+    private static void latencyRow(List<String> lines, String name, DoubleUnaryOperator millisAtPercentile) {
+        row(
+                lines,
+                name,
+                "p50 %.1f ms, p99 %.1f ms, max %.1f ms",
+                millisAtPercentile.applyAsDouble(50),
+                millisAtPercentile.applyAsDouble(99),
+                millisAtPercentile.applyAsDouble(100));
     }
 
     private static void stakeRow(List<String> lines, Summary summary) {

@@ -4,36 +4,41 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.ClusterCheck;
+import org.tallystick.benchmarks.cluster.chaos.Replay;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.load.ClosedLoop;
-import org.tallystick.benchmarks.cluster.load.Funding;
 import org.tallystick.benchmarks.cluster.load.Load;
 import org.tallystick.benchmarks.cluster.load.LoadAccount;
 import org.tallystick.benchmarks.cluster.load.Meter;
 import org.tallystick.benchmarks.cluster.load.OpenLoop;
+import org.tallystick.benchmarks.cluster.load.Preparation;
+import org.tallystick.benchmarks.cluster.load.RequestBook;
+import org.tallystick.benchmarks.cluster.load.RequestDesk;
+import org.tallystick.benchmarks.cluster.load.RequestFactory;
 import org.tallystick.benchmarks.cluster.load.Slot;
-import org.tallystick.benchmarks.cluster.load.TransferBook;
-import org.tallystick.benchmarks.cluster.load.TransferDesk;
-import org.tallystick.benchmarks.cluster.load.TransferFactory;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.NodeQuestions;
+import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
+import org.tallystick.benchmarks.cluster.workload.Workload;
+import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Summary;
-import org.tallystick.model.AccountId;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 
 /** One run of a cluster, from keys to verdict. */
@@ -41,23 +46,24 @@ final class ClusterRun implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(60);
-    private static final Duration TRANSFER_LIFETIME = Duration.ofMinutes(10);
     private static final Duration SAMPLING = Duration.ofSeconds(1);
     private static final int MAX_OPEN_LOOP_IN_FLIGHT = 16_000;
 
     private final ClusterOptions options;
     private final ClusterSetup setup;
     private final Meter meter = new Meter();
-    private final TransferDesk desk = new TransferDesk(meter);
+    private final RequestBook book = new RequestBook();
+    private final RequestDesk desk = new RequestDesk(meter, book);
     private final Cluster cluster;
     private final Progress progress;
-    private final RandomGenerator random;
+    private final Random random;
     private final Optional<StakeStory> stake;
 
     private List<LoadAccount> accounts = List.of();
     private LoadAccount treasury;
-    private TransferFactory factory;
-    private TransferBook book;
+    private RequestFactory factory;
+    private Workload workload;
+    private Replay replay;
     private long startHeight;
     private long diskAtStart;
     private long firstFinalMillis;
@@ -69,7 +75,7 @@ final class ClusterRun implements AutoCloseable {
         this.setup = setup;
         this.random = new Random(options.seed());
         cluster = new Cluster(setup, options.crypto(), desk);
-        progress = new Progress(cluster, meter, err, options.terminal());
+        progress = new Progress(cluster, meter, options.workload().noun(), err, options.terminal());
         stake = setup.openNetwork().map(network -> new StakeStory(network, setup.cluster(), cluster));
     }
 
@@ -90,7 +96,7 @@ final class ClusterRun implements AutoCloseable {
         }
         cluster.awaitSameHead(START_LIMIT);
         openBook();
-        fund(began);
+        prepare(began);
         return measure();
     }
 
@@ -99,12 +105,11 @@ final class ClusterRun implements AutoCloseable {
         treasury = LoadAccount.derive(secret, LoadAccount.TREASURY, options.crypto());
         accounts = LoadAccount.derive(secret, 0, setup.accounts(), options.crypto());
         Hash chainId = GenesisCodec.chainId(setup.cluster().genesis());
-        factory = new TransferFactory(
-                chainId,
-                treasury.id(),
-                TRANSFER_LIFETIME.toMillis(),
-                options.payload(),
-                setup.openNetwork().map(network -> OpenNetwork.FEE));
+        WorkloadSpec spec = options.workload();
+        workload = spec.create(
+                treasury.id(), accounts.stream().map(LoadAccount::id).toList());
+        Optional<Fee> fee = setup.openNetwork().map(network -> OpenNetwork.FEE);
+        factory = new RequestFactory(chainId, fee, workload, spec.reads(), random);
     }
 
     /** Notes what the ledger holds before this run. */
@@ -112,38 +117,25 @@ final class ClusterRun implements AutoCloseable {
         NodeHandle node = cluster.nodes().get(0);
         startHeight = node.report().height();
         diskAtStart = diskBytes();
-        List<Long> balances = new ArrayList<>();
-        for (int from = 0; from < accounts.size(); from += ControlCodec.MAX_LIST) {
-            List<AccountId> part = accountIds().subList(from, Math.min(accounts.size(), from + ControlCodec.MAX_LIST));
-            balances.addAll(NodeQuestions.balances(node, factory.asset(), part).amounts());
-        }
-        book = new TransferBook(balances);
-        desk.open(cluster, book);
+        replay = Replay.startingFrom(NodeQuestions.viewOf(node), workload);
+        desk.open(cluster);
     }
 
-    private List<AccountId> accountIds() {
-        return accounts.stream().map(LoadAccount::id).toList();
-    }
-
-    /** Gives something to accounts that have nothing, the first one first, so that it can make the first transfer. */
-    private void fund(long began) throws ClusterException, InterruptedException {
-        progress.phase("funding " + accounts.size() + " accounts", 0);
-        List<Slot> lanes = slots(List.of(treasury), Funding.LANES);
-        List<LoadAccount> poor = new ArrayList<>();
-        long[] balances = book.balances();
-        for (LoadAccount account : accounts) {
-            if (balances[account.index()] < Funding.MINIMUM) {
-                poor.add(account);
-            }
+    /** Creates the state that the workload needs; first just enough for one write, whose end is the end of the start. */
+    private void prepare(long began) throws ClusterException, InterruptedException {
+        progress.phase("preparing the state", 0);
+        List<Slot> lanes = slots(List.of(treasury), Preparation.LANES);
+        Iterator<Call<?>> missing = replay.missing();
+        if (missing.hasNext()) {
+            callOnce(lanes.get(0), missing.next());
         }
-        if (poor.contains(accounts.get(0))) {
-            LoadAccount first = poor.remove(0);
-            Funding.issue(desk, factory, options.nodes(), lanes.subList(0, 1), List.of(first), START_LIMIT);
-        }
-        Slot slot = slots(accounts.subList(0, 1), 1).get(0);
-        Funding.transferOnce(desk, factory.transfer(slot, accounts.get(1), 1), START_LIMIT);
+        callOnce(slots(accounts.subList(0, 1), 1).get(0), workload.firstWrite());
         firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-        Funding.issue(desk, factory, options.nodes(), lanes, poor, START_LIMIT);
+        Preparation.run(desk, factory, lanes, missing, START_LIMIT);
+    }
+
+    private void callOnce(Slot slot, Call<?> call) throws ClusterException, InterruptedException {
+        Preparation.run(desk, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_LIMIT);
     }
 
     /** Slots with the sequence numbers that the ledger expects: lane 0 of every account, then lane 1, and so on. */
@@ -167,12 +159,12 @@ final class ClusterRun implements AutoCloseable {
     }
 
     private Load closedLoop() throws ClusterException, InterruptedException {
-        return new ClosedLoop(options.clients(), options.nodes(), slots(accounts, 1), desk, factory, accounts, random);
+        return new ClosedLoop(options.clients(), options.nodes(), slots(accounts, 1), desk, factory);
     }
 
     private Load openLoop(double rate) throws ClusterException, InterruptedException {
         int lanes = Math.max(1, Math.min(64, MAX_OPEN_LOOP_IN_FLIGHT / accounts.size()));
-        return new OpenLoop(rate, options.nodes(), slots(accounts, lanes), desk, factory, accounts, random);
+        return new OpenLoop(rate, options.nodes(), slots(accounts, lanes), desk, factory);
     }
 
     private ClusterReport measure() throws ClusterException, InterruptedException, IOException {
@@ -184,15 +176,23 @@ final class ClusterRun implements AutoCloseable {
         TimeUnit.NANOSECONDS.sleep(options.warmup().toNanos());
         measured.add(measure(first, options.rate(), problems));
         for (double part : options.loads()) {
-            double rate = Math.max(1, Math.rint(part * measured.get(0).throughput()));
-            progress.phase(String.format(Locale.ROOT, "offering %,.0f transfers/s", rate), 0);
+            double rate = Math.max(1, Math.rint(part * measured.get(0).requestsPerSecond()));
+            progress.phase(
+                    String.format(
+                            Locale.ROOT,
+                            "offering %,.0f %ss/s",
+                            rate,
+                            options.workload().noun()),
+                    0);
             Load next = openLoop(rate);
             startAndSettle(next);
             measured.add(measure(next, rate, problems));
         }
         Optional<Summary> staking = settleStake(problems);
         progress.phase("checking every node", 0);
-        Verdict verdict = new ClusterCheck(cluster, book, factory.asset(), accountIds(), startHeight).run(problems);
+        List<NodeView> nodes =
+                cluster.nodes().stream().map(NodeQuestions::viewOf).toList();
+        Verdict verdict = new ClusterCheck(nodes, book, replay, startHeight).run(cluster.height(), problems);
         progress.phase("measuring the limits of this machine", 0);
         MachineLimits limits = MachineLimits.measure(options, cluster);
         progress.close();
@@ -221,13 +221,13 @@ final class ClusterRun implements AutoCloseable {
         return Optional.of(summary);
     }
 
-    /** Begins a load on warm nodes with nothing to do; returns after a second, but not before something of it is final. */
+    /** Begins a load on warm nodes with nothing to do; returns after a second, but not before something of it has ended. */
     private void startAndSettle(Load load) throws InterruptedException {
-        long before = meter.allFinal();
+        long before = meter.allCompleted();
         long end = System.nanoTime() + DRAIN_LIMIT.toNanos();
         load.start();
         TimeUnit.SECONDS.sleep(1);
-        while (meter.allFinal() == before && System.nanoTime() < end) {
+        while (meter.allCompleted() == before && System.nanoTime() < end) {
             TimeUnit.MILLISECONDS.sleep(10);
         }
     }
@@ -259,7 +259,8 @@ final class ClusterRun implements AutoCloseable {
             problems.add(e.getMessage());
         }
         int clients = rate == 0 ? options.clients() : 0;
-        return new Measurement(clients, rate, seconds, meter.counts(), overdue, cpu, resident, residentMax);
+        return new Measurement(
+                clients, rate, seconds, meter.writes(), meter.reads(), overdue, cpu, resident, residentMax);
     }
 
     private void disturb() throws InterruptedException, IOException, ClusterException {

@@ -20,6 +20,7 @@ final class Progress implements AutoCloseable {
 
     private final Cluster cluster;
     private final Meter meter;
+    private final String noun;
     private final PrintWriter err;
     private final boolean terminal;
     private final Thread thread = new Thread(this::run, "progress");
@@ -31,9 +32,10 @@ final class Progress implements AutoCloseable {
     private long lastFinal;
     private boolean running = true;
 
-    Progress(Cluster cluster, Meter meter, PrintWriter err, boolean terminal) {
+    Progress(Cluster cluster, Meter meter, String noun, PrintWriter err, boolean terminal) {
         this.cluster = cluster;
         this.meter = meter;
+        this.noun = noun;
         this.err = err;
         this.terminal = terminal;
         thread.setDaemon(true);
@@ -49,8 +51,8 @@ final class Progress implements AutoCloseable {
         phaseSeconds = seconds;
         phaseStart = System.nanoTime();
         lastNanos = phaseStart;
-        lastFinal = meter.allFinal();
-        meter.recentFinality();
+        lastFinal = meter.allCompleted();
+        meter.recentLatency();
         if (terminal) {
             show();
         } else {
@@ -85,17 +87,18 @@ final class Progress implements AutoCloseable {
             return;
         }
         long now = System.nanoTime();
-        long total = meter.allFinal();
+        long total = meter.allCompleted();
         String line = phase;
         if (phaseSeconds > 0) {
             line += " " + TimeUnit.NANOSECONDS.toSeconds(now - phaseStart) + "/" + phaseSeconds + " s";
         }
         if (total > lastFinal) {
-            Histogram recent = meter.recentFinality();
+            Histogram recent = meter.recentLatency();
             line += String.format(
                     Locale.ROOT,
-                    " | %,.0f transfers/s | p50 %.0f ms, p99 %.0f ms",
+                    " | %,.0f %ss/s | p50 %.0f ms, p99 %.0f ms",
                     (total - lastFinal) * 1e9 / (now - lastNanos),
+                    noun,
                     recent.getValueAtPercentile(50) / 1000.0,
                     recent.getValueAtPercentile(99) / 1000.0);
         }

@@ -2,6 +2,7 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -23,14 +24,17 @@ final class Chart {
         "#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000", "#8c564b"
     };
 
+    private record Point(double across, double up) {}
+
     private final String title;
     private final String across;
     private final String up;
-    private final Map<String, TreeMap<Double, Double>> lines = new TreeMap<>();
+    private final Map<String, List<Point>> lines = new TreeMap<>();
 
     private final Map<String, Double> limits = new LinkedHashMap<>();
     private boolean logarithmicAcross;
     private boolean logarithmicUp;
+    private boolean inOrder;
     private Axis x = Axis.of(1, 1, false);
     private Axis y = Axis.of(1, 1, false);
 
@@ -41,7 +45,7 @@ final class Chart {
     }
 
     void add(String line, double across, double up) {
-        lines.computeIfAbsent(line, unused -> new TreeMap<>()).put(across, up);
+        lines.computeIfAbsent(line, unused -> new ArrayList<>()).add(new Point(across, up));
     }
 
     /** Draws a line at some height; does nothing for 0. */
@@ -58,6 +62,12 @@ final class Chart {
         return this;
     }
 
+    /** Joins the points of a line in the order in which they were added, instead of from left to right. */
+    Chart inOrder() {
+        inOrder = true;
+        return this;
+    }
+
     String title() {
         return title;
     }
@@ -65,11 +75,11 @@ final class Chart {
     String svg() {
         TreeSet<Double> allX = new TreeSet<>();
         TreeSet<Double> allY = new TreeSet<>(limits.values());
-        for (TreeMap<Double, Double> line : lines.values()) {
-            allX.addAll(line.keySet());
-            allY.addAll(line.values());
+        for (List<Point> line : lines.values()) {
+            line.forEach(point -> allX.add(point.across()));
+            line.forEach(point -> allY.add(point.up()));
         }
-        x = axis(allX, logarithmicAcross);
+        x = inOrder ? axis(allX, logarithmicAcross).rounded() : axis(allX, logarithmicAcross);
         y = axis(allY, logarithmicUp).rounded();
         StringBuilder svg = new StringBuilder();
         svg.append(String.format(
@@ -87,7 +97,7 @@ final class Chart {
             across(svg, value, "#ddd", "");
             text(svg, LEFT - 8, up(value) + 4, "end", 11, number(value));
         }
-        for (double value : allX.size() <= 8 && !logarithmicAcross ? new ArrayList<>(allX) : x.ticks()) {
+        for (double value : allX.size() <= 8 && !logarithmicAcross && !inOrder ? new ArrayList<>(allX) : x.ticks()) {
             text(svg, right(value), HEIGHT - BOTTOM + 18, "middle", 11, number(value));
         }
         int index = 0;
@@ -97,12 +107,19 @@ final class Chart {
             across(svg, limit.getValue(), colour, dashes);
             legend(svg, index++, colour, dashes, limit.getKey() + ", " + number(limit.getValue()));
         }
-        for (Map.Entry<String, TreeMap<Double, Double>> line : lines.entrySet()) {
-            draw(svg, line.getKey(), line.getValue(), index - limits.size());
+        for (Map.Entry<String, List<Point>> line : lines.entrySet()) {
+            draw(svg, line.getKey(), inOrder ? line.getValue() : leftToRight(line.getValue()), index - limits.size());
             legend(svg, index, colour(index - limits.size()), dashes(index - limits.size()), line.getKey());
             index++;
         }
         return svg.append("</svg>\n").toString();
+    }
+
+    /** Of several points at one place across, the last counts. */
+    private static List<Point> leftToRight(List<Point> points) {
+        Map<Double, Point> byPlace = new TreeMap<>();
+        points.forEach(point -> byPlace.put(point.across(), point));
+        return List.copyOf(byPlace.values());
     }
 
     private static Axis axis(NavigableSet<Double> values, boolean logarithmic) {
@@ -131,9 +148,10 @@ final class Chart {
         return index < COLOURS.length ? "" : " stroke-dasharray=\"5 3\"";
     }
 
-    private void draw(StringBuilder svg, String name, Map<Double, Double> points, int index) {
+    private void draw(StringBuilder svg, String name, List<Point> points, int index) {
         StringBuilder path = new StringBuilder();
-        points.forEach((px, py) -> path.append(String.format(Locale.ROOT, "%.1f,%.1f ", right(px), up(py))));
+        points.forEach(
+                point -> path.append(String.format(Locale.ROOT, "%.1f,%.1f ", right(point.across()), up(point.up()))));
         svg.append(String.format(
                 Locale.ROOT,
                 "<polyline fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s points=\"%s\"/>%n",
@@ -141,15 +159,15 @@ final class Chart {
                 dashes(index),
                 path.toString().trim()));
         if (points.size() <= 12) {
-            points.forEach((px, py) -> svg.append(String.format(
+            points.forEach(point -> svg.append(String.format(
                     Locale.ROOT,
                     "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\" fill=\"%s\"><title>%s: %s at %s</title></circle>%n",
-                    right(px),
-                    up(py),
+                    right(point.across()),
+                    up(point.up()),
                     colour(index),
                     escape(name),
-                    number(py),
-                    number(px))));
+                    number(point.up()),
+                    number(point.across()))));
         }
     }
 

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.cluster.workload.WorkloadKind;
+import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import picocli.CommandLine.Option;
 
 /** The options that say what a report on clusters of processes covers, and how it is made. */
@@ -42,8 +45,35 @@ final class ClusterReportOptions {
             names = "--payloads",
             paramLabel = "BYTES",
             split = ",",
-            description = "Sizes of call data. Default: 0,256,1024.")
+            description = "Sizes of a transfer's call data. Default: 0,256,1024.")
     private List<Integer> payloads;
+
+    @Option(
+            names = "--workloads",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Of transfer, smallbank and kv. Default: transfer.")
+    private List<WorkloadKind> workloads = List.of(WorkloadKind.TRANSFER);
+
+    @Option(
+            names = "--skews",
+            paramLabel = "THETA",
+            split = ",",
+            description = "Exponents of the Zipf distribution, from 0 to 2. Default: that of each workload.")
+    private List<Double> skews;
+
+    @Option(
+            names = "--reads",
+            paramLabel = "SHARE",
+            split = ",",
+            description = "Shares of reads, from 0 to 1. Default: that of each workload.")
+    private List<Double> reads;
+
+    @Option(
+            names = "--records",
+            paramLabel = "N",
+            description = "Customers of smallbank, or records of kv. Default: ${DEFAULT-VALUE}.")
+    private int records = WorkloadSpec.USUAL_RECORDS;
 
     @Option(
             names = "--loads",
@@ -88,20 +118,34 @@ final class ClusterReportOptions {
                 millis(or(warmup, quick ? "30s" : "40s")),
                 millis(or(duration, "4s")),
                 crypto.toLowerCase(Locale.ROOT));
-        List<ClusterSeries> all = ClusterSweep.series(
-                engines,
-                or(nodes, quick ? List.of(4) : List.of(4, 7)),
-                or(payloads, quick ? List.of(256) : List.of(0, 256, 1_024)));
+        List<ClusterSeries> all =
+                ClusterSweep.series(engines, or(nodes, quick ? List.of(4) : List.of(4, 7)), workloadSpecs());
         ClusterSweep sweep = new ClusterSweep(out, all, settings, runner, progress);
         int failed = sweep.run();
-        List<Map<String, Object>> results = sweep.results();
-        long measured = results.stream()
-                .filter(result -> Figures.number(result, "load") == 0)
-                .count();
+        Map<ClusterSeries, List<Map<String, Object>>> results = sweep.results();
+        int measured = results.size();
         ClusterSweepReport.of(results, about(settings, measured, all.size())).writeTo(out);
         progress.println(measured + " of " + all.size() + " clusters are in " + out.resolve("index.html"));
-        boolean good = results.stream().allMatch(result -> Boolean.TRUE.equals(result.get("good")));
+        boolean good = results.values().stream()
+                .flatMap(List::stream)
+                .allMatch(result -> Boolean.TRUE.equals(result.get("good")));
         return failed > 0 ? ExitStatus.CANNOT_RUN : ExitStatus.of(good);
+    }
+
+    /** Every workload with every size, skew and share of reads. */
+    private List<WorkloadSpec> workloadSpecs() {
+        List<Integer> transferSizes =
+                or(payloads, quick ? List.of(WorkloadSpec.USUAL_PAYLOAD) : List.of(0, 256, 1_024));
+        List<WorkloadSpec> specs = new ArrayList<>();
+        for (WorkloadKind kind : workloads) {
+            for (int size : kind == WorkloadKind.TRANSFER ? transferSizes : List.of(records)) {
+                for (double skew : or(skews, List.of(kind.usualSkew()))) {
+                    or(reads, List.of(kind.usualReads()))
+                            .forEach(share -> specs.add(new WorkloadSpec(kind, size, skew, share)));
+                }
+            }
+        }
+        return specs;
     }
 
     private static long millis(String span) {

@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 
 /**
  * The loads that are put on one cluster of processes, one after another.
  *
  * @param engine name
  * @param nodes how many
- * @param payload bytes of call data
+ * @param workload what the clients call and ask
  */
-record ClusterSeries(String engine, int nodes, int payload) {
+record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
     /** Runs a cluster, from the root of the checkout. */
     static final List<String> COMMAND = List.of("sh", "benchmarks/bench.sh", "cluster");
 
@@ -38,18 +39,19 @@ record ClusterSeries(String engine, int nodes, int payload) {
 
     /** For files. */
     String name(Settings settings) {
-        return String.format(Locale.ROOT, "%s-n%d-p%d-%s", engine, nodes, payload, settings.text());
+        return String.format(Locale.ROOT, "%s-n%d-%s-%s", engine, nodes, workload.name(), settings.text());
     }
 
     /** For people. */
     String text() {
-        return String.format(Locale.ROOT, "%s, %d nodes, %d bytes", engine, nodes, payload);
+        return String.format(Locale.ROOT, "%s, %d nodes, %s", engine, nodes, workload.text());
     }
 
     /** The command that does it, without where its result goes. */
     List<String> command(Settings settings) {
         List<String> command = new ArrayList<>(COMMAND);
-        command.addAll(List.of("--engine", engine, "--nodes", "" + nodes, "--payload", "" + payload));
+        command.addAll(List.of("--engine", engine, "--nodes", "" + nodes));
+        command.addAll(workload.arguments());
         command.addAll(List.of("--crypto", settings.crypto(), "--seed", "1"));
         command.addAll(List.of("--warmup", settings.warmupMillis() + "ms"));
         command.addAll(List.of("--duration", settings.durationMillis() + "ms"));

@@ -11,9 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 
 /**
- * Runs a cluster of processes for each engine, number of nodes and payload: once warm, as many clients as settings say in a
+ * Runs a cluster of processes for each engine, number of nodes and workload: once warm, as many clients as settings say in a
  * closed loop, whose throughput is the peak, then open loops at parts of it. What is there already is not run again.
  */
 final class ClusterSweep {
@@ -44,11 +45,11 @@ final class ClusterSweep {
     }
 
     /** All series, the small clusters first. */
-    static List<ClusterSeries> series(List<String> engines, List<Integer> nodes, List<Integer> payloads) {
+    static List<ClusterSeries> series(List<String> engines, List<Integer> nodes, List<WorkloadSpec> workloads) {
         List<ClusterSeries> all = new ArrayList<>();
         for (int n : nodes) {
             for (String engine : engines) {
-                payloads.forEach(payload -> all.add(new ClusterSeries(engine, n, payload)));
+                workloads.forEach(workload -> all.add(new ClusterSeries(engine, n, workload)));
             }
         }
         return all;
@@ -87,23 +88,28 @@ final class ClusterSweep {
         return failed;
     }
 
-    /** What has been measured: for each series the peak, which has load 0, and then each load. */
-    List<Map<String, Object>> results() throws IOException {
-        List<Map<String, Object>> results = new ArrayList<>();
+    /** What has been measured, by series in their order: the peak, which has load 0, and then each load. */
+    Map<ClusterSeries, List<Map<String, Object>>> results() throws IOException {
+        Map<ClusterSeries, List<Map<String, Object>>> results = new LinkedHashMap<>();
         for (ClusterSeries series : all) {
             if (Files.exists(file(series))) {
-                Map<String, Object> peak = new LinkedHashMap<>(Json.read(file(series)));
-                Object steps = peak.remove("steps");
-                peak.put("load", 0);
-                results.add(peak);
-                for (Object step : steps instanceof List<?> list ? list : List.of()) {
-                    Map<String, Object> result = new LinkedHashMap<>(peak);
-                    ((Map<?, ?>) step).forEach((name, value) -> result.put(name.toString(), value));
-                    results.add(result);
-                }
+                results.put(series, rows(Json.read(file(series))));
             }
         }
         return results;
+    }
+
+    private static List<Map<String, Object>> rows(Map<String, Object> figures) {
+        Map<String, Object> peak = new LinkedHashMap<>(figures);
+        Object steps = peak.remove("steps");
+        peak.put("load", 0);
+        List<Map<String, Object>> rows = new ArrayList<>(List.of(peak));
+        for (Object step : steps instanceof List<?> list ? list : List.of()) {
+            Map<String, Object> row = new LinkedHashMap<>(peak);
+            ((Map<?, ?>) step).forEach((name, value) -> row.put(name.toString(), value));
+            rows.add(row);
+        }
+        return rows;
     }
 
     private Path file(ClusterSeries series) {
@@ -133,8 +139,8 @@ final class ClusterSweep {
     private static String words(Map<String, Object> figures) {
         return String.format(
                 Locale.ROOT,
-                "peak %.0f transfers a second, p50 %.1f ms, p99 %.1f ms%s",
-                Figures.number(figures, "throughput_tps"),
+                "peak %.0f requests a second, finality p50 %.1f ms, p99 %.1f ms%s",
+                Figures.number(figures, "requests_per_s"),
                 Figures.number(figures, "finality_ms", "p50"),
                 Figures.number(figures, "finality_ms", "p99"),
                 Boolean.TRUE.equals(figures.get("good")) ? "" : ", THE CHECK FAILED");

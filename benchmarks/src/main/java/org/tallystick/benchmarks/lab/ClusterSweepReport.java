@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.lab;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,9 +15,14 @@ final class ClusterSweepReport {
 
     private static final String LOADS_EXPLAINED =
             "The peak is the throughput of a closed loop. Each offered load is an open loop:"
-                    + " transfers are due at fixed moments, whatever becomes of earlier ones. Each is timed from the moment at which"
-                    + " it was due, so a cluster that falls behind cannot hide it. A transfer that a busy node rejects counts as"
+                    + " requests are due at fixed moments, whatever becomes of earlier ones. Each is timed from the moment at which"
+                    + " it was due, so a cluster that falls behind cannot hide it. A request that a busy node rejects counts as"
                     + " refused, and is not sent again. One cluster takes all loads of a line, one after another.";
+
+    private static final String CURVES_EXPLAINED =
+            "A curve of latency against throughput joins the open loops in the order of their loads; the single dots are the"
+                    + " closed loop. Its throughput counts reads and final writes, reverted ones too. A write is timed until it is"
+                    + " final, a read until one node has answered it from its last final state.";
 
     private static final String LIMITS_EXPLAINED =
             "Dashed lines are limits of the machine. They were measured after the last"
@@ -27,13 +33,19 @@ final class ClusterSweepReport {
     private static final List<Column> COLUMNS = List.of(
             Column.of("engine"),
             Column.of("nodes"),
+            Column.of("workload"),
             Column.of("payload"),
+            Column.of("records"),
+            Column.of("skew"),
+            Column.of("read_share"),
             Column.of("load"),
             Column.at("offered_per_s", "rate"),
             Column.of("clients"),
             Column.at("throughput_per_s", "throughput_tps"),
+            Column.of("requests_per_s"),
             Column.of("submitted"),
             Column.of("acknowledged"),
+            Column.of("reverted"),
             Column.of("refused"),
             Column.of("overdue"),
             Column.of("indeterminate"),
@@ -42,6 +54,12 @@ final class ClusterSweepReport {
             Column.at("p99_ms", "finality_ms", "p99"),
             Column.at("p999_ms", "finality_ms", "p999"),
             Column.at("max_ms", "finality_ms", "max"),
+            Column.at("reads_per_s", "reads", "per_s"),
+            Column.at("reads_answered", "reads", "answered"),
+            Column.at("reads_refused", "reads", "refused"),
+            Column.at("read_p50_ms", "reads", "latency_ms", "p50"),
+            Column.at("read_p90_ms", "reads", "latency_ms", "p90"),
+            Column.at("read_p99_ms", "reads", "latency_ms", "p99"),
             Column.of("core_ms_per_tx"),
             Column.of("rss_mb_max"),
             Column.at("bound_bare_provider_per_s", "bound", "bare_provider_tps"),
@@ -60,13 +78,53 @@ final class ClusterSweepReport {
     private ClusterSweepReport() {}
 
     /** The report. Its first paragraph is {@code about}, which says how the results were measured. */
-    static ResultPage of(List<Map<String, Object>> results, String about) {
-        List<String> paragraphs = List.of(about, LOADS_EXPLAINED, LIMITS_EXPLAINED);
-        return new ResultPage("A cluster of processes on one machine", paragraphs, charts(results), COLUMNS, results);
+    static ResultPage of(Map<ClusterSeries, List<Map<String, Object>>> bySeries, String about) {
+        List<Map<String, Object>> all = new ArrayList<>();
+        List<Map<String, Object>> transfers = new ArrayList<>();
+        List<Chart> curves = new ArrayList<>();
+        bySeries.forEach((series, results) -> {
+            all.addAll(results);
+            if (series.workload().isPlain()) {
+                transfers.addAll(results);
+            }
+            curves.add(curve(series, results));
+        });
+        List<Chart> charts = transferCharts(transfers);
+        charts.addAll(curves);
+        List<String> paragraphs = new ArrayList<>(List.of(about, LOADS_EXPLAINED, CURVES_EXPLAINED));
+        if (!transfers.isEmpty()) {
+            paragraphs.add(LIMITS_EXPLAINED);
+        }
+        return new ResultPage("A cluster of processes on one machine", paragraphs, charts, COLUMNS, all);
+    }
+
+    /** Latency against the throughput that was reached. In overload the curve may turn back, so it follows the load. */
+    private static Chart curve(ClusterSeries series, List<Map<String, Object>> results) {
+        Chart chart = new Chart(series.text(), "requests completed a second", "latency, ms")
+                .logarithmic(false, true)
+                .inOrder();
+        List<Map<String, Object>> byLoad = new ArrayList<>(results);
+        byLoad.sort(Comparator.comparingDouble(result -> Figures.number(result, "load")));
+        for (Map<String, Object> result : byLoad) {
+            boolean closed = Figures.number(result, "load") == 0;
+            for (String percentile : closed ? List.of("p50") : List.of("p50", "p99")) {
+                String suffix = closed ? " p50, closed loop" : " " + percentile;
+                addPoint(chart, "writes" + suffix, result, Figures.number(result, "finality_ms", percentile));
+                addPoint(chart, "reads" + suffix, result, Figures.number(result, "reads", "latency_ms", percentile));
+            }
+        }
+        return chart;
+    }
+
+    /** A latency of 0 means that there was no such request. */
+    private static void addPoint(Chart chart, String line, Map<String, Object> result, double millis) {
+        if (millis > 0) {
+            chart.add(line, Figures.number(result, "requests_per_s"), millis);
+        }
     }
 
     /** For each number of nodes the peaks, and then for each payload the throughput and the latency. */
-    private static List<Chart> charts(List<Map<String, Object>> results) {
+    private static List<Chart> transferCharts(List<Map<String, Object>> results) {
         List<Chart> charts = new ArrayList<>();
         for (double nodes : valuesOf("nodes", results)) {
             List<Map<String, Object>> ofNodes = having("nodes", nodes, results);

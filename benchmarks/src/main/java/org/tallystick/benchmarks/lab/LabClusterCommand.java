@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         description = {
             "Repeats a simulated run with real processes on loopback.",
             "Both results carry the hash of the settings. The only possible fault is crash. With"
-                    + " --report it measures all engines at several sizes and loads, and draws charts."
+                    + " --report it measures engines and workloads at several loads, and writes charts and CSV."
         })
 final class LabClusterCommand implements Callable<Integer> {
     @Mixin

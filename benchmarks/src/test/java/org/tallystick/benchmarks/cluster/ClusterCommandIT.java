@@ -58,6 +58,39 @@ class ClusterCommandIT {
         assertGood(second);
     }
 
+    @Test
+    @Timeout(300)
+    void smallbankRunsFromItsCodeOnTheLedgerWithReadsInBothLoops() throws Exception {
+        JsonNode result = run(("--workload smallbank --records 20 --skew 0.99 --reads 0.5 --nodes 2 --clients 16"
+                        + " --accounts 32 --loads 1 --warmup 0s --duration 1s --seed 1")
+                .split(" ", -1));
+
+        assertThat(result.get("workload").asString()).isEqualTo("smallbank");
+        assertThat(result.get("reads_checked").asLong()).isPositive();
+        assertThat(result.get("rejected").asLong())
+                .isEqualTo(result.get("reverted").asLong());
+        for (JsonNode window : List.of(result, result.get("steps").get(0))) {
+            JsonNode reads = window.get("reads");
+            assertThat(reads.get("answered").asLong())
+                    .isEqualTo(reads.get("submitted").asLong());
+            assertThat(window.get("acknowledged").asLong()
+                            + window.get("reverted").asLong()
+                            + window.get("refused").asLong())
+                    .isEqualTo(window.get("submitted").asLong());
+        }
+        assertThat(result.get("good").asBoolean()).isTrue();
+
+        assertThat(execute(
+                        "--workload",
+                        "kv",
+                        "--nodes",
+                        "2",
+                        "--data",
+                        directory.resolve("cluster").toString()))
+                .isEqualTo(3);
+        assertThat(err.toString()).contains("lacks the contract kv");
+    }
+
     /** A part of the peak that was offered to the same nodes afterwards. */
     private static void assertStep(JsonNode step, double peak) {
         assertThat(step.get("rate").asDouble()).isCloseTo(step.get("load").asDouble() * peak, within(1.0));

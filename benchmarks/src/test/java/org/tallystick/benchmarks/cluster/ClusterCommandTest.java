@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.benchmarks.Bench;
 
 /** What the command answers before it starts a node; {@link ClusterCommandIT} runs real clusters. */
@@ -32,6 +34,23 @@ class ClusterCommandTest {
         assertThat(err.toString()).contains("at least 4 nodes");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--workload tpcc | SMALLBANK",
+                "--reads 95 | --reads must be from 0 to 1",
+                "--skew NaN | --skew must be from 0 to 2",
+                "--records 5 | --records goes with smallbank or kv",
+                "--workload kv --records 1 | --records must be from 2",
+                "--workload kv --payload 5 | --payload goes with --workload transfer",
+                "--reads 1 --chaos | --chaos needs some writes"
+            })
+    void aWorkloadThatCannotBeRunIsAUsageError(String words, String message) {
+        assertThat(execute(words.split(" ", -1))).isEqualTo(2);
+        assertThat(err.toString()).contains(message);
+    }
+
     @Test
     void aDirectoryWithSomethingElseInItIsLeftAlone() throws Exception {
         Path other = Files.createDirectory(directory.resolve("other"));
@@ -50,6 +69,9 @@ class ClusterCommandTest {
                         "--clients",
                         "--rate",
                         "--loads",
+                        "--workload",
+                        "--skew",
+                        "--reads",
                         "--warmup",
                         "--duration",
                         "--chaos",

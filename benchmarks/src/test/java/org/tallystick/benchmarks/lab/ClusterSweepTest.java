@@ -69,6 +69,34 @@ class ClusterSweepTest {
         assertThat(Files.readAllLines(directory.resolve("results.csv"))).hasSize(1 + 18 * 9);
     }
 
+    @Test
+    void eachWorkloadAndSkewGetsACurveThatFollowsTheLoadAndRowsInTheCsv() throws Exception {
+        assertThat(make(
+                        "--quick",
+                        "--engines",
+                        "bft",
+                        "--workloads",
+                        "SMALLBANK,KV",
+                        "--skews",
+                        "0,1.2",
+                        "--loads",
+                        "2,0.5,1"))
+                .isZero();
+
+        assertThat(commands).hasSize(4);
+        assertThat(String.join(" ", commands.get(1)))
+                .contains("--records 10000 --workload smallbank --skew 1.2 --reads 0.15")
+                .doesNotContain("--payload");
+        String curve = Files.readString(directory.resolve("chart-4.svg"));
+        assertThat(curve).contains("bft, 4 nodes, kv, 10,000 records, skew 1.2, reads 0.5", "writes p50, closed loop");
+        assertThat(curve)
+                .as("overload turns the curve back")
+                .containsSubsequence("reads p99: 3 at 2,000", "reads p99: 3 at 4,000", "reads p99: 3 at 3,000");
+        List<String> csv = Files.readAllLines(directory.resolve("results.csv"));
+        assertThat(csv).hasSize(1 + 4 * 4);
+        assertThat(csv.get(0)).contains("workload", "skew", "requests_per_s", "reverted", "read_p99_ms");
+    }
+
     private int make(String... words) throws IOException, InterruptedException {
         Host host = new Host();
         List<String> all = new ArrayList<>(List.of(words));
@@ -98,7 +126,9 @@ class ClusterSweepTest {
         Map<String, Object> result = measured(0);
         result.put("engine", argument(command, "--engine"));
         result.put("nodes", Integer.valueOf(argument(command, "--nodes")));
-        result.put("payload", Integer.valueOf(argument(command, "--payload")));
+        if (command.contains("--payload")) {
+            result.put("payload", Integer.valueOf(argument(command, "--payload")));
+        }
         result.put("steps", steps);
         result.put("good", true);
         Json.write(Path.of(argument(command, "--json")), result);
@@ -111,6 +141,10 @@ class ClusterSweepTest {
                 offered,
                 "throughput_tps",
                 offered == 0 ? PEAK : Math.min(PEAK, offered),
+                "requests_per_s",
+                offered > PEAK ? 0.75 * PEAK : offered == 0 ? PEAK : offered,
+                "reads",
+                Map.of("latency_ms", Map.of("p50", 1, "p99", 3)),
                 "finality_ms",
                 Map.of("p50", 20.5, "p99", 80, "p999", 90),
                 "bound",

@@ -1,65 +1,64 @@
 package org.tallystick.benchmarks.cluster.chaos;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
-import org.tallystick.benchmarks.cluster.control.ControlCodec;
-import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.benchmarks.cluster.load.IdSet;
-import org.tallystick.benchmarks.cluster.load.Transfer;
-import org.tallystick.benchmarks.cluster.load.TransferBook;
-import org.tallystick.benchmarks.cluster.node.Cluster;
+import org.tallystick.benchmarks.cluster.load.RequestBook;
+import org.tallystick.benchmarks.cluster.load.RequestBook.AnsweredRead;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
-import org.tallystick.benchmarks.cluster.node.NodeHandle;
-import org.tallystick.benchmarks.cluster.node.NodeQuestions;
-import org.tallystick.model.AccountId;
+import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.model.Hash;
 
 /**
- * Holds every node to what the clients were told. It walks all blocks of this run on every node, and all accounts; it
- * compares each node with the first and with the coordinator's own book, which was kept from the answers alone.
+ * Holds every node to what the clients were told. It walks all blocks of this run on every node, and compares them with those
+ * of the first and with the clients' book. The first node's blocks also drive a {@link Replay}, with which the reads and the
+ * state of every node must agree.
  */
 public final class ClusterCheck {
     private static final int MAX_PROBLEMS = 20;
     private static final int BLOCKS_AT_ONCE = 500;
 
-    private final Cluster cluster;
-    private final TransferBook book;
-    private final Hash asset;
-    private final List<AccountId> accounts;
+    private final List<NodeView> nodes;
+    private final RequestBook book;
+    private final Replay replay;
     private final long startHeight;
 
     private final List<String> problems = new ArrayList<>();
     private final List<Hash> hashes = new ArrayList<>();
     private final List<Hash> roots = new ArrayList<>();
+    private final Deque<AnsweredRead> reads = new ArrayDeque<>();
     private boolean rootsEqual = true;
-    private boolean balanceConserved = true;
+    private boolean stateAsModelled = true;
     private long lost;
     private long duplicated;
     private long rejectedButFinal;
     private long transactions;
-    private long resolved;
+    private long readsChecked;
 
-    /** The check begins with the block after {@code startHeight}, at which the book began. */
-    public ClusterCheck(Cluster cluster, TransferBook book, Hash asset, List<AccountId> accounts, long startHeight) {
-        this.cluster = cluster;
+    /** The check begins with the block after {@code startHeight}, at which the book and the replay began. */
+    public ClusterCheck(List<NodeView> nodes, RequestBook book, Replay replay, long startHeight) {
+        this.nodes = List.copyOf(nodes);
         this.book = book;
-        this.asset = asset;
-        this.accounts = List.copyOf(accounts);
+        this.replay = replay;
         this.startHeight = startHeight;
     }
 
     /**
      * Checks; nothing may be on its way any more.
      *
+     * @param height the last block that any node has
      * @param earlier problems that were found before
      */
-    public Verdict run(List<String> earlier) throws InterruptedException {
+    public Verdict run(long height, List<String> earlier) throws InterruptedException {
         problems.addAll(earlier);
-        long height = cluster.height();
-        for (NodeHandle node : cluster.nodes()) {
+        book.reads().stream()
+                .sorted(Comparator.comparingLong(AnsweredRead::height))
+                .forEach(reads::add);
+        for (NodeView node : nodes) {
             try {
                 checkHead(node, height);
                 checkBlocks(node, height);
@@ -68,13 +67,15 @@ public final class ClusterCheck {
                 problem(e.getMessage());
             }
         }
-        for (NodeHandle node : cluster.nodes()) {
+        for (NodeView node : nodes) {
             try {
-                checkBalances(node, height);
+                replay.audit(node, height, this::stateProblem);
             } catch (ClusterException e) {
-                balanceConserved = false;
-                problem(e.getMessage());
+                stateProblem(e.getMessage());
             }
+        }
+        if (!reads.isEmpty()) {
+            problem(reads.size() + " reads were answered at heights that this run's chain does not have");
         }
         return new Verdict(
                 height,
@@ -83,30 +84,26 @@ public final class ClusterCheck {
                 lost,
                 duplicated,
                 rejectedButFinal,
-                balanceConserved,
-                resolved,
+                stateAsModelled,
+                readsChecked,
                 problems);
     }
 
-    private void checkHead(NodeHandle node, long height) {
-        NodeReport report = node.report();
-        if (report == null || !report.running() || report.height() != height) {
+    private void checkHead(NodeView node, long height) {
+        node.whyNotAt(height).ifPresent(why -> {
             rootsEqual = false;
-            problem(node.name() + " is not in step: " + (report == null ? node.state() : report.health()));
-        }
+            problem(node.name() + " is not in step: " + why);
+        });
     }
 
-    private void checkBlocks(NodeHandle node, long height) throws ClusterException, InterruptedException {
+    private void checkBlocks(NodeView node, long height) throws ClusterException, InterruptedException {
         boolean first = hashes.isEmpty();
         IdSet seen = new IdSet();
-        Set<Hash> unclear = new HashSet<>();
-        book.unclear().forEach(transfer -> unclear.add(transfer.id()));
         Hash parent = null;
         long count = 0;
         long next = startHeight;
         while (next <= height) {
-            List<BlockSummary> blocks =
-                    NodeQuestions.blocks(node, next, (int) Math.min(BLOCKS_AT_ONCE, height + 1 - next));
+            List<BlockSummary> blocks = node.blocks(next, (int) Math.min(BLOCKS_AT_ONCE, height + 1 - next), first);
             if (blocks.isEmpty()) {
                 rootsEqual = false;
                 problem(node.name() + " has no block " + next);
@@ -117,20 +114,23 @@ public final class ClusterCheck {
                 parent = block.hash();
                 if (next > startHeight) {
                     count += block.entries().size();
-                    checkEntries(node, block, seen, first ? unclear : Set.of());
+                    checkEntries(node, block, seen, first);
+                }
+                if (first) {
+                    checkReads(next);
                 }
                 next++;
             }
         }
-        int missing = seen.missing(book.acknowledgedIds());
+        int missing = seen.missing(book.finalIds());
         if (missing > 0) {
-            problem(node.name() + " lacks " + missing + " acknowledged transfers");
+            problem(node.name() + " lacks " + missing + " acknowledged transactions");
         }
         lost = Math.max(lost, missing);
         transactions = first ? count : transactions;
     }
 
-    private void checkPlace(NodeHandle node, BlockSummary block, long height, Hash parent, boolean first) {
+    private void checkPlace(NodeView node, BlockSummary block, long height, Hash parent, boolean first) {
         if (block.height() != height || (parent != null && !block.parent().equals(parent))) {
             rootsEqual = false;
             problem(node.name() + ": block " + block.height() + " does not stand upon block " + (height - 1));
@@ -146,11 +146,11 @@ public final class ClusterCheck {
                 || !roots.get(index).equals(block.stateRoot())) {
             rootsEqual = false;
             problem(node.name() + " has another block or state root at height " + height + " than "
-                    + cluster.nodes().get(0).name());
+                    + nodes.get(0).name());
         }
     }
 
-    private void checkEntries(NodeHandle node, BlockSummary block, IdSet seen, Set<Hash> unclear) {
+    private void checkEntries(NodeView node, BlockSummary block, IdSet seen, boolean first) throws ClusterException {
         for (BlockSummary.Entry entry : block.entries()) {
             if (!seen.add(entry.id())) {
                 duplicated++;
@@ -160,46 +160,23 @@ public final class ClusterCheck {
                 rejectedButFinal++;
                 problem(node.name() + " has transaction " + entry.id() + ", which was reported as rejected");
             }
-            if (unclear.contains(entry.id())) {
-                resolve(entry);
+            if (first) {
+                replay.execute(entry, book, this::stateProblem);
             }
         }
     }
 
-    /** The outcome of this transfer was unknown. The chain tells it, and the balances follow. */
-    private void resolve(BlockSummary.Entry entry) {
-        resolved++;
-        for (Transfer transfer : book.unclear()) {
-            if (transfer.id().equals(entry.id()) && entry.succeeded()) {
-                book.apply(transfer);
-            }
+    /** Checks the reads that were answered at the height that the replay has reached. */
+    private void checkReads(long height) throws ClusterException {
+        while (!reads.isEmpty() && reads.peek().height() == height) {
+            replay.compare(reads.remove(), this::problem);
+            readsChecked++;
         }
     }
 
-    private void checkBalances(NodeHandle node, long height) throws ClusterException, InterruptedException {
-        long[] expected = book.balances();
-        long sum = 0;
-        for (int from = 0; from < accounts.size(); from += ControlCodec.MAX_LIST) {
-            int end = Math.min(accounts.size(), from + ControlCodec.MAX_LIST);
-            ControlCodec.Balances balances = NodeQuestions.balances(node, asset, accounts.subList(from, end));
-            for (int i = from; i < end; i++) {
-                long amount = balances.amounts().get(i - from);
-                sum += amount;
-                if (amount != expected[i]) {
-                    balanceConserved = false;
-                    problem(node.name() + ": account " + i + " has " + amount + ", and should have " + expected[i]);
-                }
-            }
-            if (balances.supply() != book.issued() || balances.height() != height) {
-                balanceConserved = false;
-                problem(node.name() + " says that " + balances.supply() + " were issued at height " + balances.height()
-                        + ", and not " + book.issued() + " at " + height);
-            }
-        }
-        if (sum != book.issued()) {
-            balanceConserved = false;
-            problem(node.name() + ": the balances add up to " + sum + ", and not to " + book.issued());
-        }
+    private void stateProblem(String text) {
+        stateAsModelled = false;
+        problem(text);
     }
 
     private void problem(String text) {

@@ -8,12 +8,12 @@ import java.util.List;
  * @param height the last block, the same on every node
  * @param transactions final transactions of this run
  * @param rootsEqual whether every node has the same hash and state root at every height, each block upon the one before
- * @param lost acknowledged transfers that some node does not have
+ * @param lost acknowledged transactions that some node does not have
  * @param duplicated transactions that some node has more than once
- * @param rejectedButFinal transfers that were reported as rejected and are in a block nevertheless
- * @param balanceConserved whether, on every node, the balances are those that follow from the acknowledged transfers, and
- *     add up to what was issued
- * @param resolved transfers without an answer that turned out to be final
+ * @param rejectedButFinal transactions that were reported as rejected and are in a block nevertheless
+ * @param stateAsModelled whether the outcomes, and the state of every node, are those that follow from the load's final
+ *     calls, and all money is accounted for
+ * @param readsChecked reads whose answers were compared with the state at their height
  * @param problems what was wrong, for people
  */
 public record Verdict(
@@ -23,8 +23,8 @@ public record Verdict(
         long lost,
         long duplicated,
         long rejectedButFinal,
-        boolean balanceConserved,
-        long resolved,
+        boolean stateAsModelled,
+        long readsChecked,
         List<String> problems) {
     /** Copies the list. */
     public Verdict {
@@ -37,7 +37,7 @@ public record Verdict(
                 && lost == 0
                 && duplicated == 0
                 && rejectedButFinal == 0
-                && balanceConserved
+                && stateAsModelled
                 && problems.isEmpty();
     }
 }

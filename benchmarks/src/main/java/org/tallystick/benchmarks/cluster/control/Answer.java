@@ -1,8 +1,9 @@
 package org.tallystick.benchmarks.cluster.control;
 
 import org.tallystick.api.Rejection;
+import org.tallystick.model.Bytes;
 
-/** What a node says about a transaction, over its control connection. */
+/** What a node says about a transaction or a query, over its control connection. */
 public sealed interface Answer {
     /**
      * It is in a final block on the node's disk.
@@ -12,6 +13,14 @@ public sealed interface Answer {
      * @param detail how it ended, for people; empty when it succeeded
      */
     record Final(boolean succeeded, long height, String detail) implements Answer {}
+
+    /**
+     * The answer to a query.
+     *
+     * @param height the final block after which it holds
+     * @param encoded in the contract's encoding
+     */
+    record Value(long height, Bytes encoded) implements Answer {}
 
     /**
      * The node does not take it.

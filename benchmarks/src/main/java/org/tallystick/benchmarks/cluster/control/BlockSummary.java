@@ -1,6 +1,9 @@
 package org.tallystick.benchmarks.cluster.control;
 
 import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
@@ -18,6 +21,10 @@ public record BlockSummary(long height, Hash hash, Hash parent, Hash stateRoot, 
      *
      * @param id its id, computed from the transaction itself
      * @param succeeded whether its contract did what was asked
+     * @param content present if it was asked for
      */
-    public record Entry(Hash id, boolean succeeded) {}
+    public record Entry(Hash id, boolean succeeded, Optional<Content> content) {}
+
+    /** The sender of a transaction, and its call in the contract's encoding. */
+    public record Content(AccountId sender, Bytes call) {}
 }

@@ -2,17 +2,21 @@ package org.tallystick.benchmarks.cluster.control;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.api.Rejection;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /** The payloads of control frames. Both ends are of the same build, so there are no versions. */
 public final class ControlCodec {
-    /** The most accounts or lanes in one request, so that neither it nor its answer outgrows a frame. */
+    /** The most lanes or blocks in one request, so that neither it nor its answer outgrows a frame. */
     public static final int MAX_LIST = 10_000;
 
     private static final int MAX_TEXT = 4096;
@@ -22,11 +26,8 @@ public final class ControlCodec {
     /** A lane of an account. */
     public record Lane(AccountId account, int lane) {}
 
-    /** A question for the balances that accounts have of an asset. */
-    public record BalanceRequest(Hash asset, List<AccountId> accounts) {}
-
-    /** Supply of an asset and balances of several accounts, all after one block. */
-    public record Balances(long height, long supply, List<Long> amounts) {}
+    /** A query in the encoding of the contract that it is for. */
+    record Question(ContractId contract, Bytes query) {}
 
     /** A question for a run of blocks. */
     public record Range(long from, int count) {}
@@ -45,6 +46,8 @@ public final class ControlCodec {
             out.u8(4).text(cut(dropped.reason()));
         } else if (answer instanceof Answer.Unknown unknown) {
             out.u8(5).u64(unknown.headTimestamp());
+        } else if (answer instanceof Answer.Value value) {
+            out.u8(6).u64(value.height()).bytes32(value.encoded());
         }
         return out.toArray();
     }
@@ -61,6 +64,7 @@ public final class ControlCodec {
             case 3 -> new Answer.Pending();
             case 4 -> new Answer.Dropped(in.text("reason", MAX_TEXT));
             case 5 -> new Answer.Unknown(in.u64("timestamp"));
+            case 6 -> new Answer.Value(in.u64("height"), in.bytes32("value", payload.length));
             default -> throw new MalformedException("no answer has the tag " + tag);
         };
     }
@@ -104,7 +108,11 @@ public final class ControlCodec {
         out.u64(block.height()).hash(block.hash()).hash(block.parent()).hash(block.stateRoot());
         out.u32(block.entries().size());
         for (BlockSummary.Entry entry : block.entries()) {
-            out.hash(entry.id()).u8(entry.succeeded() ? 1 : 0);
+            out.hash(entry.id())
+                    .u8(entry.succeeded() ? 1 : 0)
+                    .u8(entry.content().isPresent() ? 1 : 0);
+            entry.content()
+                    .ifPresent(content -> out.hash(content.sender().hash()).bytes32(content.call()));
         }
     }
 
@@ -119,29 +127,35 @@ public final class ControlCodec {
             int count = in.u32("transactions", payload.length);
             List<BlockSummary.Entry> entries = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                entries.add(new BlockSummary.Entry(in.hash("transaction"), in.u8("success") == 1));
+                entries.add(entry(in));
             }
             blocks.add(new BlockSummary(height, hash, parent, stateRoot, entries));
         }
         return blocks;
     }
 
-    public static byte[] encode(BalanceRequest request) {
-        CanonicalWriter out = new CanonicalWriter(40 + request.accounts().size() * Hash.SIZE);
-        out.hash(request.asset()).u32(request.accounts().size());
-        request.accounts().forEach(account -> out.hash(account.hash()));
-        return out.toArray();
+    private static BlockSummary.Entry entry(CanonicalReader in) throws MalformedException {
+        Hash id = in.hash("transaction");
+        boolean succeeded = in.u8("success") == 1;
+        if (in.u8("has content") == 0) {
+            return new BlockSummary.Entry(id, succeeded, Optional.empty());
+        }
+        AccountId sender = new AccountId(in.hash("sender"));
+        Bytes call = in.bytes32("call", ControlFrame.MAX_PAYLOAD);
+        return new BlockSummary.Entry(id, succeeded, Optional.of(new BlockSummary.Content(sender, call)));
     }
 
-    static BalanceRequest balanceRequest(byte[] payload) throws MalformedException {
+    /** The request of a {@link ControlKind#QUERY}. */
+    public static byte[] encode(ContractCodec codec, Query<?> query) {
+        return new CanonicalWriter(128)
+                .text(codec.id().name())
+                .bytes32(codec.encode(query))
+                .toArray();
+    }
+
+    static Question question(byte[] payload) throws MalformedException {
         CanonicalReader in = new CanonicalReader(payload);
-        Hash asset = in.hash("asset");
-        int count = in.u32("accounts", MAX_LIST);
-        List<AccountId> accounts = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            accounts.add(new AccountId(in.hash("account")));
-        }
-        return new BalanceRequest(asset, accounts);
+        return new Question(new ContractId(in.text("contract", MAX_TEXT)), in.bytes32("query", payload.length));
     }
 
     public static byte[] encodeLanes(List<Lane> lanes) {
@@ -160,18 +174,6 @@ public final class ControlCodec {
         return lanes;
     }
 
-    public static byte[] encode(Balances balances) {
-        CanonicalWriter out = new CanonicalWriter(16 + balances.amounts().size() * 8);
-        out.u64(balances.height()).u64(balances.supply()).u32(balances.amounts().size());
-        balances.amounts().forEach(out::u64);
-        return out.toArray();
-    }
-
-    public static Balances balances(byte[] payload) throws MalformedException {
-        CanonicalReader in = new CanonicalReader(payload);
-        return new Balances(in.u64("height"), in.u64("supply"), numbers(in));
-    }
-
     static byte[] encodeNumbers(List<Long> numbers) {
         CanonicalWriter out = new CanonicalWriter(8 + numbers.size() * 8).u32(numbers.size());
         numbers.forEach(out::u64);
@@ -179,10 +181,7 @@ public final class ControlCodec {
     }
 
     public static List<Long> numbers(byte[] payload) throws MalformedException {
-        return numbers(new CanonicalReader(payload));
-    }
-
-    private static List<Long> numbers(CanonicalReader in) throws MalformedException {
+        CanonicalReader in = new CanonicalReader(payload);
         int count = in.u32("numbers", MAX_LIST);
         List<Long> numbers = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

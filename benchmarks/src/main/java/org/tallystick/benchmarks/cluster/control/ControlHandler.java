@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,21 +17,21 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.QueryResult;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.staking.StakingContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
 
 /** Answers the load generator out of the node's ledger. */
 public final class ControlHandler {
@@ -97,16 +98,13 @@ public final class ControlHandler {
             case SUBMIT -> submit(frame.payload());
             case STATUS -> status(Hash.of(frame.payload()));
             case REPORT -> CompletableFuture.completedFuture(ControlCodec.encode(report()));
-            case BLOCKS -> {
+            case BLOCKS, BLOCKS_WITH_CONTENT -> {
                 ControlCodec.Range range = ControlCodec.range(frame.payload());
-                yield CompletableFuture.supplyAsync(() -> blocks(range));
+                yield CompletableFuture.supplyAsync(
+                        () -> blocks(range, frame.kind() == ControlKind.BLOCKS_WITH_CONTENT));
             }
-            case BALANCES -> balances(ControlCodec.balanceRequest(frame.payload()));
+            case QUERY -> query(ControlCodec.question(frame.payload()));
             case SEQUENCES -> sequences(ControlCodec.lanes(frame.payload()));
-            case STAKING ->
-                ledger.state()
-                        .query(StakingContract.ID, Bytes.wrap(frame.payload()))
-                        .thenApply(answer -> answer.resultOrThrow().toArray());
             case SYNCS -> {
                 long nanos = ControlCodec.range(frame.payload()).from();
                 yield CompletableFuture.supplyAsync(() -> syncs(nanos));
@@ -196,7 +194,7 @@ public final class ControlHandler {
         }
     }
 
-    private byte[] blocks(ControlCodec.Range range) {
+    private byte[] blocks(ControlCodec.Range range, boolean withContent) {
         CanonicalWriter out = new CanonicalWriter(64 << 10);
         for (long height = range.from(); height < range.from() + range.count(); height++) {
             // One after another, so that neither memory nor the node's other readers suffer.
@@ -204,17 +202,22 @@ public final class ControlHandler {
             if (block.isEmpty() || out.size() > BLOCKS_TARGET) {
                 break;
             }
-            ControlCodec.write(summary(block.get()), out);
+            ControlCodec.write(summary(block.get(), withContent), out);
         }
         return out.toArray();
     }
 
     /** What the final check needs of a block, with ids computed from the transactions themselves. */
-    private static BlockSummary summary(FinalBlock block) {
+    private static BlockSummary summary(FinalBlock block, boolean withContent) {
         List<BlockSummary.Entry> entries = new ArrayList<>();
         for (int i = 0; i < block.receipts().size(); i++) {
-            Hash id = TransactionCodec.id(block.block().transactions().get(i).body());
-            entries.add(new BlockSummary.Entry(id, block.receipts().get(i).succeeded()));
+            Transaction body = block.block().transactions().get(i).body();
+            entries.add(new BlockSummary.Entry(
+                    TransactionCodec.id(body),
+                    block.receipts().get(i).succeeded(),
+                    withContent
+                            ? Optional.of(new BlockSummary.Content(body.sender(), body.call()))
+                            : Optional.empty()));
         }
         return new BlockSummary(
                 block.height(),
@@ -224,20 +227,23 @@ public final class ControlHandler {
                 entries);
     }
 
-    private CompletableFuture<byte[]> balances(ControlCodec.BalanceRequest request) {
-        long height = ledger.head().height();
-        List<CompletableFuture<Amount>> amounts = new ArrayList<>();
-        for (AccountId account : request.accounts()) {
-            amounts.add(ledger.query(new TokenContract.BalanceOf(request.asset(), account)));
-        }
-        return all(amounts).thenCombine(ledger.query(new TokenContract.AssetOf(request.asset())), (answers, asset) -> {
-            List<Long> numbers = answers.stream().map(Amount::units).toList();
-            return ControlCodec.encode(new ControlCodec.Balances(height, supply(asset), numbers));
-        });
+    private CompletableFuture<byte[]> query(ControlCodec.Question question) {
+        return ledger.state()
+                .query(question.contract(), question.query())
+                .handle((result, error) -> ControlCodec.encode(error == null ? toAnswer(result) : toAnswer(error)));
     }
 
-    private static long supply(Optional<TokenContract.Asset> asset) {
-        return asset.map(TokenContract.Asset::supply).orElse(Amount.ZERO).units();
+    private static Answer toAnswer(QueryResult result) {
+        return result instanceof QueryResult.Answer answer
+                ? new Answer.Value(answer.at().height(), answer.value())
+                : new Answer.Rejected(Rejection.Reason.BAD_CALL, result.toString());
+    }
+
+    private static Answer toAnswer(Throwable error) {
+        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+        return cause instanceof LedgerBusyException
+                ? new Answer.Rejected(Rejection.Reason.BUSY, cause.getMessage())
+                : new Answer.Indeterminate(cause.toString());
     }
 
     private CompletableFuture<byte[]> sequences(List<ControlCodec.Lane> lanes) {

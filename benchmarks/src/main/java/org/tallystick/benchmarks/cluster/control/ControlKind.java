@@ -15,16 +15,16 @@ public enum ControlKind {
     REPORT(2),
     /** The request names a height and a count; the answer is a list of {@link BlockSummary}. */
     BLOCKS(3),
-    /** The request carries a list of accounts; the answer is a height and as many balances. */
-    BALANCES(4),
+    /** The request names a contract and carries a query; the answer is an {@link Answer}. */
+    QUERY(4),
     /** The request carries a list of accounts and lanes; the answer is as many sequence numbers. */
     SEQUENCES(5),
     /** The answer to a request that failed, with the reason as text. */
     ERROR(6),
     /** The request names for how long; the answer is a list of times in nanoseconds, see {@link SyncProbe}. */
     SYNCS(7),
-    /** The request carries a query of the contract {@code staking}; the answer is that of the contract. */
-    STAKING(8);
+    /** As {@link #BLOCKS}, with the sender and the call of each transaction. */
+    BLOCKS_WITH_CONTENT(8);
 
     private final int tag;
 

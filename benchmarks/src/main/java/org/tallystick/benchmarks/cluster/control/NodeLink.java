@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,12 +24,12 @@ public final class NodeLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLink.class);
     private static final int MAX_WAITING = 64 << 20;
 
-    /** Numbers of questions start here; those of transfers stay below. */
+    /** Numbers of questions start here; those of the load stay below. */
     private static final long FIRST_QUESTION = 1L << 62;
 
-    /** Hears what a node says about submitted transactions. All calls of one link come from its reading thread. */
+    /** Hears what a node says about the requests of the load. All calls of one link come from its reading thread. */
     public interface Listener {
-        /** An answer to a submission has come. */
+        /** An answer to a request has come. */
         void onAnswer(NodeLink link, long number, Answer answer);
 
         /** No more answers are there to be read for now: the moment to write what they led to. */
@@ -75,9 +76,9 @@ public final class NodeLink implements AutoCloseable {
         return node;
     }
 
-    /** Adds a submission to what the next {@link #flush} sends; false when the link has ended. */
-    public boolean submit(long number, byte[] transaction) {
-        return requests.add(ControlKind.SUBMIT, number, transaction);
+    /** Adds a request of the load to what the next {@link #flush} sends; false when the link has ended. */
+    public boolean send(ControlKind kind, long number, byte[] payload) {
+        return requests.add(kind, number, payload);
     }
 
     /** Writes what has been added. */
@@ -91,16 +92,24 @@ public final class NodeLink implements AutoCloseable {
 
     /** Asks something else; the future fails when the node cannot answer or the link ends. */
     public CompletableFuture<byte[]> ask(ControlKind kind, byte[] payload) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        long number = questionNumbers.incrementAndGet();
-        questions.put(number, answer);
-        if (requests.add(kind, number, payload)) {
-            flush();
+        return askAll(kind, List.of(payload)).get(0);
+    }
+
+    /** Asks several questions with one write; the futures stand in their order. */
+    public List<CompletableFuture<byte[]>> askAll(ControlKind kind, List<byte[]> payloads) {
+        List<CompletableFuture<byte[]>> futures = new ArrayList<>(payloads.size());
+        for (byte[] payload : payloads) {
+            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            long number = questionNumbers.incrementAndGet();
+            questions.put(number, answer);
+            requests.add(kind, number, payload);
+            futures.add(answer);
         }
+        flush();
         if (closed.get()) {
             failQuestions();
         }
-        return answer;
+        return futures;
     }
 
     private void read() {

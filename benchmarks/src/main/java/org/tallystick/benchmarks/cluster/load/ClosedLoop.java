@@ -6,35 +6,23 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.random.RandomGenerator;
 
 /**
- * A number of clients, each of which waits until its transfer is final before it submits the next. Each has accounts and a
- * node of its own. It signs its next transfer while the present one is on its way, as a client does that has work waiting.
+ * A number of clients, each of which waits until its request has ended before it submits the next. Each has accounts and a
+ * node of its own. It signs its next request while the present one is on its way, as a client does that has work waiting.
  */
-public final class ClosedLoop implements Load, TransferDesk.EndListener {
-    private final TransferDesk desk;
-    private final TransferFactory factory;
-    private final List<LoadAccount> accounts;
-    private final RandomGenerator random;
+public final class ClosedLoop implements Load, RequestDesk.EndListener {
+    private final RequestDesk desk;
+    private final RequestFactory factory;
     private final List<Client> clients = new ArrayList<>();
     private final Map<Slot, Client> owners = new ConcurrentHashMap<>();
     private final ThreadLocal<Deque<Client>> waiting = ThreadLocal.withInitial(ArrayDeque::new);
     private volatile boolean running;
 
     /** With one slot for each account; they are shared out among the clients. */
-    public ClosedLoop(
-            int clientCount,
-            int nodeCount,
-            List<Slot> slots,
-            TransferDesk desk,
-            TransferFactory factory,
-            List<LoadAccount> accounts,
-            RandomGenerator random) {
+    public ClosedLoop(int clientCount, int nodeCount, List<Slot> slots, RequestDesk desk, RequestFactory factory) {
         this.desk = desk;
         this.factory = factory;
-        this.accounts = accounts;
-        this.random = random;
         for (int i = 0; i < clientCount; i++) {
             clients.add(new Client(i % nodeCount));
         }
@@ -62,9 +50,9 @@ public final class ClosedLoop implements Load, TransferDesk.EndListener {
     }
 
     @Override
-    public void onEnd(Transfer transfer, boolean usedSequence) {
-        Client client = owners.get(transfer.slot());
-        client.ended(transfer, usedSequence);
+    public void onEnd(LoadRequest request, boolean usedSequence) {
+        Client client = owners.get(request.slot());
+        client.ended(request, usedSequence);
         if (running) {
             client.submitNext();
             waiting.get().add(client);
@@ -83,48 +71,40 @@ public final class ClosedLoop implements Load, TransferDesk.EndListener {
         }
     }
 
-    private LoadAccount anyAccountBut(LoadAccount other) {
-        int index;
-        synchronized (random) {
-            index = random.nextInt(accounts.size() - 1);
-        }
-        return accounts.get(index < other.index() ? index : index + 1);
-    }
-
     /** One client. */
     private final class Client {
         private final int node;
         private final List<Slot> slots = new ArrayList<>();
         private int turn;
-        private Transfer prepared;
+        private LoadRequest prepared;
 
         Client(int node) {
             this.node = node;
         }
 
         synchronized void submitNext() {
-            Transfer next = prepared == null ? sign() : prepared;
+            LoadRequest next = prepared == null ? draw() : prepared;
             prepared = null;
             desk.submit(next, node, System.nanoTime());
         }
 
-        /** Signs the next transfer, unless it is of the very account whose transfer is on its way. */
+        /** Signs the next request, unless it is of the very account whose request is on its way. */
         synchronized void prepare() {
             if (prepared == null && slots.size() > 1) {
-                prepared = sign();
+                prepared = draw();
             }
         }
 
-        synchronized void ended(Transfer transfer, boolean usedSequence) {
+        synchronized void ended(LoadRequest request, boolean usedSequence) {
             if (usedSequence) {
-                transfer.slot().used();
+                request.slot().used();
             }
         }
 
-        private Transfer sign() {
+        private LoadRequest draw() {
             Slot slot = slots.get(turn);
             turn = (turn + 1) % slots.size();
-            return factory.transfer(slot, anyAccountBut(slot.account()), 1);
+            return factory.next(slot);
         }
     }
 }

@@ -1,11 +1,11 @@
 package org.tallystick.benchmarks.cluster.load;
 
-/** Something that submits transfers. */
+/** Something that submits requests. */
 public interface Load {
     /** Begins; returns at once. */
     void start();
 
-    /** How many transfers were wanted by now and have not been submitted, for want of an earlier one's end. */
+    /** How many requests were wanted by now and have not been submitted, for want of an earlier one's end. */
     default long overdue() {
         return 0;
     }

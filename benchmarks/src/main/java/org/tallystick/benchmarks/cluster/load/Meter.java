@@ -6,7 +6,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * Counts what clients see. A transfer counts for the result when its client wanted it inside the measured window; it then
+ * Counts what clients see, writes and reads apart. A request counts for the result when its client wanted it inside the measured window; it then
  * counts with its outcome, whenever that comes. Throughput is what was acknowledged inside the window. Windows follow one
  * another; nothing of one may be on its way when the next opens. Safe for use by several threads.
  */
@@ -14,35 +14,60 @@ public final class Meter {
     /**
      * What came of a window.
      *
-     * @param submitted transfers that count
-     * @param acknowledged those of them that became final
-     * @param acknowledgedInWindow acknowledgements that came inside the window, whenever the transfer was wanted
-     * @param rejected those that never will be
+     * @param submitted requests that count
+     * @param acknowledged those of them that succeeded: writes that are final, reads that were answered
+     * @param acknowledgedInWindow such acknowledgements that came inside the window, whenever the request was wanted
+     * @param reverted writes that count, and are final without effect
+     * @param revertedInWindow such outcomes that came inside the window
+     * @param rejected those that no node will take
      * @param refused those that a node was too busy for
      * @param indeterminate those with an unknown outcome
-     * @param finality times to finality in microseconds
+     * @param latency times of the acknowledged and the reverted ones, in microseconds
      */
     public record Counts(
             long submitted,
             long acknowledged,
             long acknowledgedInWindow,
+            long reverted,
+            long revertedInWindow,
             long rejected,
             long refused,
             long indeterminate,
-            Histogram finality) {}
+            Histogram latency) {}
+
+    /** The counters of one kind of request. */
+    private static final class Tally {
+        final Recorder latency = new Recorder(HIGHEST, 3);
+        final LongAdder submitted = new LongAdder();
+        final LongAdder acknowledged = new LongAdder();
+        final LongAdder acknowledgedInWindow = new LongAdder();
+        final LongAdder reverted = new LongAdder();
+        final LongAdder revertedInWindow = new LongAdder();
+        final LongAdder rejected = new LongAdder();
+        final LongAdder refused = new LongAdder();
+        final LongAdder indeterminate = new LongAdder();
+
+        Counts takeCounts() {
+            return new Counts(
+                    submitted.sumThenReset(),
+                    acknowledged.sumThenReset(),
+                    acknowledgedInWindow.sumThenReset(),
+                    reverted.sumThenReset(),
+                    revertedInWindow.sumThenReset(),
+                    rejected.sumThenReset(),
+                    refused.sumThenReset(),
+                    indeterminate.sumThenReset(),
+                    latency.getIntervalHistogram());
+        }
+    }
 
     /** Three digits of precision up to ten minutes, in microseconds. */
     private static final long HIGHEST = 600_000_000L;
 
-    private final Recorder whole = new Recorder(HIGHEST, 3);
+    private final Tally writes = new Tally();
+    private final Tally reads = new Tally();
     private final Recorder live = new Recorder(HIGHEST, 3);
-    private final LongAdder submitted = new LongAdder();
-    private final LongAdder acknowledged = new LongAdder();
-    private final LongAdder acknowledgedInWindow = new LongAdder();
-    private final LongAdder rejected = new LongAdder();
-    private final LongAdder refused = new LongAdder();
-    private final LongAdder indeterminate = new LongAdder();
-    private final LongAdder allFinal = new LongAdder();
+    private final LongAdder allCompleted = new LongAdder();
     private final AtomicLong lastFinalNanos = new AtomicLong();
     private volatile long windowStart;
     private volatile long windowEnd;
@@ -63,75 +88,80 @@ public final class Meter {
         windowOpen = false;
     }
 
-    /** A client wants a transfer, from the given moment on, which may be past. */
-    void begin(Transfer transfer, long nanos) {
+    /** A client wants a request, from the given moment on, which may be past. */
+    void begin(LoadRequest request, long nanos) {
         boolean begun = windowOpen || windowClosed;
         boolean counted = begun && nanos - windowStart >= 0 && !(windowClosed && nanos - windowEnd >= 0);
-        transfer.begin(nanos, counted);
+        request.begin(nanos, counted);
         if (counted) {
-            submitted.increment();
+            tallyOf(request).submitted.increment();
         }
     }
 
-    /** Its final acknowledgement has reached the client. */
-    void acknowledged(Transfer transfer) {
+    /** The client has its answer: a read was answered, or a write is final, with success or reverted. */
+    void completed(LoadRequest request, boolean succeeded) {
         long now = System.nanoTime();
-        allFinal.increment();
-        lastFinalNanos.set(now);
-        long micros = Math.min(HIGHEST, Math.max(1, (now - transfer.startNanos()) / 1000));
+        Tally tally = tallyOf(request);
+        allCompleted.increment();
+        if (!request.isRead()) {
+            lastFinalNanos.set(now);
+        }
+        long micros = Math.min(HIGHEST, Math.max(1, (now - request.startNanos()) / 1000));
         live.recordValue(micros);
         if (windowOpen) {
-            acknowledgedInWindow.increment();
+            (succeeded ? tally.acknowledgedInWindow : tally.revertedInWindow).increment();
         }
-        if (transfer.counted()) {
-            acknowledged.increment();
-            whole.recordValue(micros);
+        if (request.counted()) {
+            (succeeded ? tally.acknowledged : tally.reverted).increment();
+            tally.latency.recordValue(micros);
         }
     }
 
-    void rejected(Transfer transfer) {
-        if (transfer.counted()) {
-            rejected.increment();
+    private Tally tallyOf(LoadRequest request) {
+        return request.isRead() ? reads : writes;
+    }
+
+    void rejected(LoadRequest request) {
+        if (request.counted()) {
+            tallyOf(request).rejected.increment();
         }
     }
 
     /** A node was too busy to take it. */
-    void refused(Transfer transfer) {
-        if (transfer.counted()) {
-            refused.increment();
+    void refused(LoadRequest request) {
+        if (request.counted()) {
+            tallyOf(request).refused.increment();
         }
     }
 
-    void indeterminate(Transfer transfer) {
-        if (transfer.counted()) {
-            indeterminate.increment();
+    void indeterminate(LoadRequest request) {
+        if (request.counted()) {
+            tallyOf(request).indeterminate.increment();
         }
     }
 
-    /** What came of the last window; to be asked for once, when all that counts has ended. */
-    public Counts counts() {
-        return new Counts(
-                submitted.sumThenReset(),
-                acknowledged.sumThenReset(),
-                acknowledgedInWindow.sumThenReset(),
-                rejected.sumThenReset(),
-                refused.sumThenReset(),
-                indeterminate.sumThenReset(),
-                whole.getIntervalHistogram());
+    /** What came of the last window's writes; to be asked for once, when all that counts has ended. */
+    public Counts writes() {
+        return writes.takeCounts();
     }
 
-    /** All acknowledgements since the start, counted or not. */
-    public long allFinal() {
-        return allFinal.sum();
+    /** The same for its reads. */
+    public Counts reads() {
+        return reads.takeCounts();
     }
 
-    /** When the latest acknowledgement came; 0 before the first. */
+    /** All requests that were completed since the start, counted or not. */
+    public long allCompleted() {
+        return allCompleted.sum();
+    }
+
+    /** When the latest write was reported as final; 0 before the first. */
     public long lastFinalNanos() {
         return lastFinalNanos.get();
     }
 
-    /** Times to finality in microseconds since the last call. */
-    public Histogram recentFinality() {
+    /** Times of all requests in microseconds since the last call. */
+    public Histogram recentLatency() {
         return live.getIntervalHistogram();
     }
 }

@@ -1,7 +1,7 @@
 package org.tallystick.benchmarks.cluster.load;
 
 /**
- * A lane of an account. At most one transfer of a slot is on its way, so that none ever waits for another that was lost.
+ * A lane of an account. At most one request of a slot is on its way, so that none ever waits for another that was lost.
  * Used by one thread at a time.
  */
 public final class Slot {

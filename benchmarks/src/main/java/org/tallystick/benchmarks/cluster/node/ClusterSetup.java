@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
@@ -56,16 +57,23 @@ public final class ClusterSetup {
      *
      * @param withPage whether the first node serves the page; a new ledger then gets governors, if its engine allows them
      * @param isOpen whether it is a network with fees and stake
+     * @param contract the workload's, unless it is built in; a new ledger gets its code in the genesis
      */
     public static ClusterSetup openOrCreate(
-            Path directory, ClusterEngine engine, int nodes, int accounts, boolean withPage, boolean isOpen)
+            Path directory,
+            ClusterEngine engine,
+            int nodes,
+            int accounts,
+            boolean withPage,
+            boolean isOpen,
+            Optional<Contract<?>> contract)
             throws IOException, ClusterException {
         boolean isNew = !LocalCluster.existsIn(directory);
         try {
             if (isNew) {
                 requireEmpty(directory);
             } else {
-                requireSameCluster(directory, engine, nodes);
+                requireSameCluster(directory, engine, nodes, contract);
                 requireSameNetwork(directory, isOpen, accounts);
             }
             Optional<OpenNetwork> open =
@@ -78,6 +86,7 @@ public final class ClusterSetup {
                     engine,
                     nodes,
                     governed,
+                    contract,
                     builder -> open.ifPresent(network -> builder.validators(OpenNetwork.founders(nodes))
                             .outsiders(nodes - OpenNetwork.founders(nodes))
                             .genesis(genesis -> network.amend(genesis, nodes, allAccounts))));
@@ -100,7 +109,8 @@ public final class ClusterSetup {
         }
     }
 
-    private static void requireSameCluster(Path directory, ClusterEngine engine, int nodes) throws ClusterException {
+    private static void requireSameCluster(
+            Path directory, ClusterEngine engine, int nodes, Optional<Contract<?>> contract) throws ClusterException {
         try (LocalCluster earlier = LocalCluster.attach(directory)) {
             if (earlier.size() != nodes) {
                 throw new ClusterException("the cluster in " + directory + " has " + earlier.size()
@@ -110,6 +120,10 @@ public final class ClusterSetup {
             if (!runs.equals(engine.id())) {
                 throw new ClusterException(
                         "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
+            }
+            if (contract.isPresent() && !earlier.genesis().lists(contract.get().id())) {
+                throw new ClusterException("the cluster in " + directory + " was founded for another workload, and"
+                        + " lacks the contract " + contract.get().id().name() + "; give an empty directory");
             }
         }
     }
@@ -139,7 +153,12 @@ public final class ClusterSetup {
     }
 
     private static LocalCluster found(
-            Path directory, ClusterEngine engine, int nodes, boolean governed, Consumer<LocalCluster.Builder> change) {
+            Path directory,
+            ClusterEngine engine,
+            int nodes,
+            boolean governed,
+            Optional<Contract<?>> contract,
+            Consumer<LocalCluster.Builder> change) {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .network("tallystick-cluster")
                 .validators(nodes)
@@ -151,6 +170,7 @@ public final class ClusterSetup {
         if (governed) {
             builder.builtInContracts(AccessContract.ID);
         }
+        contract.ifPresent(builder::contract);
         change.accept(builder);
         return builder.found();
     }

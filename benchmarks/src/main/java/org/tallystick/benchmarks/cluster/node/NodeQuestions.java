@@ -1,6 +1,8 @@
 package org.tallystick.benchmarks.cluster.node;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,15 +12,14 @@ import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
+import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Summary;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 
 /** Asks a node something and waits for the answer. */
@@ -31,18 +32,54 @@ public final class NodeQuestions {
         T read(byte[] payload) throws MalformedException;
     }
 
-    /** A run of final blocks; fewer than asked for when a node has fewer, or they are large. */
-    public static List<BlockSummary> blocks(NodeHandle node, long from, int count)
-            throws ClusterException, InterruptedException {
-        byte[] range = ControlCodec.encode(new ControlCodec.Range(from, count));
-        return await(node, begin(node, ControlKind.BLOCKS, range), ControlCodec::blocks);
+    /** The node as the check at the end sees it. */
+    public static NodeView viewOf(NodeHandle node) {
+        return new LinkedView(node);
     }
 
-    /** Balances of at most {@link ControlCodec#MAX_LIST} accounts, as a node has them. */
-    public static ControlCodec.Balances balances(NodeHandle node, Hash asset, List<AccountId> accounts)
-            throws ClusterException, InterruptedException {
-        byte[] request = ControlCodec.encode(new ControlCodec.BalanceRequest(asset, accounts));
-        return await(node, begin(node, ControlKind.BALANCES, request), ControlCodec::balances);
+    private record LinkedView(NodeHandle node) implements NodeView {
+        @Override
+        public String name() {
+            return node.name();
+        }
+
+        @Override
+        public Optional<String> whyNotAt(long height) {
+            NodeReport report = node.report();
+            if (report == null) {
+                return Optional.of(node.state().toString());
+            }
+            return report.running() && report.height() == height ? Optional.empty() : Optional.of(report.health());
+        }
+
+        @Override
+        public List<BlockSummary> blocks(long from, int count, boolean withContent)
+                throws ClusterException, InterruptedException {
+            ControlKind kind = withContent ? ControlKind.BLOCKS_WITH_CONTENT : ControlKind.BLOCKS;
+            byte[] range = ControlCodec.encode(new ControlCodec.Range(from, count));
+            return await(node, begin(node, kind, range), ControlCodec::blocks);
+        }
+
+        @Override
+        public List<Answer.Value> query(ContractCodec codec, List<Query<?>> queries)
+                throws ClusterException, InterruptedException {
+            List<byte[]> requests = queries.stream()
+                    .map(query -> ControlCodec.encode(codec, query))
+                    .toList();
+            List<Answer.Value> values = new ArrayList<>(queries.size());
+            for (CompletableFuture<byte[]> answer : linkOf(node).askAll(ControlKind.QUERY, requests)) {
+                values.add(await(node, answer, NodeQuestions::value));
+            }
+            return values;
+        }
+    }
+
+    private static Answer.Value value(byte[] payload) throws MalformedException {
+        Answer answer = ControlCodec.answer(payload);
+        if (answer instanceof Answer.Value value) {
+            return value;
+        }
+        throw new MalformedException("a query was answered with " + answer);
     }
 
     /** The sequence numbers that a node expects next. */
@@ -57,8 +94,8 @@ public final class NodeQuestions {
         Overview query = new Overview();
         return await(
                 node,
-                begin(node, ControlKind.STAKING, codec.encode(query).toArray()),
-                answer -> codec.answer(query, Bytes.wrap(answer)));
+                begin(node, ControlKind.QUERY, ControlCodec.encode(codec, query)),
+                answer -> codec.answer(query, value(answer).encoded()));
     }
 
     /** Submits a transaction that is no part of the load. */
@@ -81,11 +118,15 @@ public final class NodeQuestions {
 
     private static CompletableFuture<byte[]> begin(NodeHandle node, ControlKind kind, byte[] payload)
             throws ClusterException {
+        return linkOf(node).ask(kind, payload);
+    }
+
+    private static NodeLink linkOf(NodeHandle node) throws ClusterException {
         NodeLink link = node.link();
         if (link == null) {
             throw new ClusterException(node.name() + " cannot be asked: it is " + node.state());
         }
-        return link.ask(kind, payload);
+        return link;
     }
 
     private static <T> T await(NodeHandle node, CompletableFuture<byte[]> answer, Decoder<T> decoder)

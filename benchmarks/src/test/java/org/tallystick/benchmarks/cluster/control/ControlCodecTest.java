@@ -8,9 +8,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -27,6 +30,7 @@ class ControlCodecTest {
                 new Answer.Final(false, 8, "insufficient-balance: the sender has 0"),
                 new Answer.Rejected(Rejection.Reason.POOL_FULL, "full"),
                 new Answer.Indeterminate("closed"),
+                new Answer.Value(9, Bytes.utf8("answer")),
                 new Answer.Pending(),
                 new Answer.Dropped("expired"),
                 new Answer.Unknown(99))) {
@@ -39,17 +43,20 @@ class ControlCodecTest {
         NodeReport report = new NodeReport(true, false, "validator", 3, ONE, TWO, 44, 2);
         assertThat(ControlCodec.report(ControlCodec.encode(report))).isEqualTo(report);
 
-        BlockSummary block = new BlockSummary(3, ONE, TWO, ONE, List.of(new BlockSummary.Entry(TWO, true)));
+        BlockSummary.Content content = new BlockSummary.Content(new AccountId(ONE), Bytes.utf8("call"));
+        List<BlockSummary.Entry> entries = List.of(
+                new BlockSummary.Entry(TWO, true, Optional.empty()),
+                new BlockSummary.Entry(ONE, false, Optional.of(content)));
+        BlockSummary block = new BlockSummary(3, ONE, TWO, ONE, entries);
         CanonicalWriter out = new CanonicalWriter(16);
         ControlCodec.write(block, out);
         ControlCodec.write(block, out);
         assertThat(ControlCodec.blocks(out.toArray())).containsExactly(block, block);
 
-        ControlCodec.BalanceRequest request =
-                new ControlCodec.BalanceRequest(ONE, List.of(new AccountId(ONE), new AccountId(TWO)));
-        assertThat(ControlCodec.balanceRequest(ControlCodec.encode(request))).isEqualTo(request);
-        ControlCodec.Balances balances = new ControlCodec.Balances(4, 30, List.of(10L, 20L));
-        assertThat(ControlCodec.balances(ControlCodec.encode(balances))).isEqualTo(balances);
+        ContractCodec codec = new TokenContract().codec();
+        TokenContract.AssetOf query = new TokenContract.AssetOf(ONE);
+        assertThat(ControlCodec.question(ControlCodec.encode(codec, query)))
+                .isEqualTo(new ControlCodec.Question(TokenContract.ID, codec.encode(query)));
 
         List<ControlCodec.Lane> lanes = List.of(new ControlCodec.Lane(new AccountId(TWO), 65_535));
         assertThat(ControlCodec.lanes(ControlCodec.encodeLanes(lanes))).isEqualTo(lanes);

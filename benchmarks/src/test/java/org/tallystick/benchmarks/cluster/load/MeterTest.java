@@ -3,6 +3,7 @@ package org.tallystick.benchmarks.cluster.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.tallystick.benchmarks.cluster.workload.Smallbank;
 import org.tallystick.model.Hash;
 
 class MeterTest {
@@ -10,36 +11,59 @@ class MeterTest {
 
     @Test
     void eachWindowCountsWhatWasWantedInIt() {
-        Transfer before = begin();
+        LoadRequest before = begin();
         meter.openWindow();
-        Transfer inside = begin();
-        meter.acknowledged(before);
+        LoadRequest inside = begin();
+        meter.completed(before, true);
         meter.closeWindow();
-        Transfer after = begin();
-        meter.acknowledged(inside);
-        meter.acknowledged(after);
-        Meter.Counts first = meter.counts();
+        LoadRequest after = begin();
+        meter.completed(inside, true);
+        meter.completed(after, true);
+        Meter.Counts first = meter.writes();
         assertThat(first.submitted()).isEqualTo(1);
         assertThat(first.acknowledged()).isEqualTo(1);
         assertThat(first.acknowledgedInWindow()).isEqualTo(1);
-        assertThat(first.finality().getTotalCount()).isEqualTo(1);
+        assertThat(first.latency().getTotalCount()).isEqualTo(1);
 
-        Transfer between = begin();
+        LoadRequest between = begin();
         meter.openWindow();
-        Transfer refused = begin();
+        LoadRequest refused = begin();
         meter.refused(refused);
         meter.closeWindow();
         meter.refused(between);
-        Meter.Counts second = meter.counts();
+        Meter.Counts second = meter.writes();
         assertThat(second.submitted()).isEqualTo(1);
         assertThat(second.refused()).isEqualTo(1);
         assertThat(second.acknowledgedInWindow()).isZero();
-        assertThat(second.finality().getTotalCount()).isZero();
+        assertThat(second.latency().getTotalCount()).isZero();
     }
 
-    private Transfer begin() {
-        Transfer transfer = new Transfer(1, Hash.ZERO, new byte[0], null, 0, 1, 0);
-        meter.begin(transfer, System.nanoTime());
-        return transfer;
+    @Test
+    void readsAndRevertsAreCountedApartAndAReadIsNoSignOfFinality() {
+        meter.openWindow();
+        LoadRequest read = LoadRequest.read(2, new Smallbank.Balance(0), new byte[0], null);
+        meter.begin(read, System.nanoTime());
+        meter.completed(read, true);
+        assertThat(meter.lastFinalNanos()).isZero();
+        meter.completed(begin(), false);
+        meter.completed(begin(), false);
+        meter.closeWindow();
+
+        Meter.Counts writes = meter.writes();
+        assertThat(writes.submitted()).isEqualTo(2);
+        assertThat(writes.acknowledged()).isZero();
+        assertThat(writes.reverted()).isEqualTo(2);
+        assertThat(writes.revertedInWindow()).isEqualTo(2);
+        assertThat(writes.latency().getTotalCount()).isEqualTo(2);
+        Meter.Counts reads = meter.reads();
+        assertThat(reads.submitted()).isEqualTo(1);
+        assertThat(reads.acknowledgedInWindow()).isEqualTo(1);
+        assertThat(reads.latency().getTotalCount()).isEqualTo(1);
+    }
+
+    private LoadRequest begin() {
+        LoadRequest request = LoadRequest.write(1, Hash.ZERO, new byte[0], null, 0);
+        meter.begin(request, System.nanoTime());
+        return request;
     }
 }

@@ -1,15 +1,16 @@
 package org.tallystick.benchmarks.cluster.load;
 
+import java.util.Optional;
+import org.tallystick.contract.Query;
 import org.tallystick.model.Hash;
 
-/** A signed transfer (or issue) on its way. What changes is guarded by its monitor. */
-public final class Transfer {
+/** A signed transaction or a query on its way. What changes is guarded by its monitor. */
+final class LoadRequest {
     private final long number;
     private final Hash id;
+    private final Optional<Query<?>> query;
     private final byte[] encoded;
     private final Slot slot;
-    private final int to;
-    private final long amount;
     private final long validUntil;
 
     private long startNanos;
@@ -19,14 +20,31 @@ public final class Transfer {
     private boolean ambiguous;
     private boolean done;
 
-    Transfer(long number, Hash id, byte[] encoded, Slot slot, int to, long amount, long validUntil) {
+    private LoadRequest(long number, Hash id, Optional<Query<?>> query, byte[] encoded, Slot slot, long validUntil) {
         this.number = number;
         this.id = id;
+        this.query = query;
         this.encoded = encoded;
         this.slot = slot;
-        this.to = to;
-        this.amount = amount;
         this.validUntil = validUntil;
+    }
+
+    static LoadRequest write(long number, Hash id, byte[] encoded, Slot slot, long validUntil) {
+        return new LoadRequest(number, id, Optional.empty(), encoded, slot, validUntil);
+    }
+
+    /** It occupies the slot while it is on its way, and uses no sequence number. */
+    static LoadRequest read(long number, Query<?> query, byte[] encoded, Slot slot) {
+        return new LoadRequest(number, Hash.ZERO, Optional.of(query), encoded, slot, 0);
+    }
+
+    boolean isRead() {
+        return query.isPresent();
+    }
+
+    /** What a read asks. */
+    Query<?> query() {
+        return query.orElseThrow();
     }
 
     /** Names it between coordinator and nodes. */
@@ -34,7 +52,8 @@ public final class Transfer {
         return number;
     }
 
-    public Hash id() {
+    /** The transaction id of a write. */
+    Hash id() {
         return id;
     }
 
@@ -46,16 +65,7 @@ public final class Transfer {
         return slot;
     }
 
-    /** The index of the receiving account. */
-    int to() {
-        return to;
-    }
-
-    long amount() {
-        return amount;
-    }
-
-    /** In milliseconds since 1970-01-01T00:00Z. */
+    /** Of a write, in milliseconds since 1970-01-01T00:00Z. */
     long validUntil() {
         return validUntil;
     }
@@ -91,7 +101,7 @@ public final class Transfer {
 
     /** A node took it and then gave no answer, so that a later rejection does not mean that it is not in a block. */
     synchronized void markAmbiguous() {
-        ambiguous = true;
+        ambiguous = !isRead(); // a read leaves nothing behind
     }
 
     synchronized boolean ambiguous() {

@@ -1,0 +1,43 @@
+package org.tallystick.benchmarks.cluster.workload;
+
+import java.util.Arrays;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws items so that item i, counted from 0, has a chance in proportion to 1 / (i + 1)<sup>skew</sup>. It looks the item up
+ * in the cumulative distribution, so it is exact for every skew, and takes 8 bytes for each item. Immutable.
+ */
+final class Zipf {
+    private final int items;
+
+    /** The weights of all items up to each; empty without skew. */
+    private final double[] cumulative;
+
+    /** Of at least two items; a skew of 0 is the uniform distribution. */
+    Zipf(int items, double skew) {
+        this.items = items;
+        this.cumulative = new double[skew == 0 ? 0 : items];
+        double sum = 0;
+        for (int i = 0; i < cumulative.length; i++) {
+            sum += StrictMath.pow(i + 1, -skew);
+            cumulative[i] = sum;
+        }
+    }
+
+    int next(RandomGenerator random) {
+        if (cumulative.length == 0) {
+            return random.nextInt(items);
+        }
+        int found = Arrays.binarySearch(cumulative, random.nextDouble() * cumulative[items - 1]);
+        return found >= 0 ? found : -found - 1;
+    }
+
+    /** Draws among all items but one. */
+    int nextBut(int other, RandomGenerator random) {
+        int item = next(random);
+        while (item == other) {
+            item = next(random);
+        }
+        return item;
+    }
+}
