@@ -15,6 +15,7 @@ import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
+import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadOptions;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.crypto.SignatureProvider;
@@ -149,6 +150,16 @@ public final class ClusterCommand implements Callable<Integer> {
     private Path data;
 
     @Option(
+            names = "--delay",
+            paramLabel = "NETWORK",
+            description = "Put each node into a network namespace of Linux, and delay its packets as the simulator does"
+                    + " on NETWORK: wan, lan, or uniform:MIN+EXTRA in nanoseconds.")
+    private String delay;
+
+    @Mixin
+    private HostOptions hosts;
+
+    @Option(
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Print the version and exit.")
@@ -162,6 +173,9 @@ public final class ClusterCommand implements Callable<Integer> {
         ClusterOptions options = options();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
+        if (hosts.loadOn().isPresent()) {
+            return runElsewhere(hosts.loadOn().get(), options, out, err);
+        }
         Path directory =
                 options.data().isPresent() ? options.data().get() : Files.createTempDirectory("tallystick-cluster-");
         int code;
@@ -182,6 +196,20 @@ public final class ClusterCommand implements Callable<Integer> {
             }
         }
         return code;
+    }
+
+    private int runElsewhere(String command, ClusterOptions options, PrintWriter out, PrintWriter err) {
+        if (options.data().isPresent() || options.keep()) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "--load-on goes without --data and --keep");
+        }
+        try {
+            return HostedLoad.run(command, spec.commandLine().getParseResult(), options, out);
+        } catch (IOException e) {
+            err.println(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ExitStatus.CANNOT_RUN;
     }
 
     private ClusterOptions options() {
@@ -205,6 +233,7 @@ public final class ClusterCommand implements Callable<Integer> {
                     Optional.ofNullable(data),
                     Optional.ofNullable(json),
                     keep,
+                    hosts.placement(nodes, Optional.ofNullable(delay)),
                     Boolean.getBoolean("tallystick.terminal"));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
@@ -228,6 +257,9 @@ public final class ClusterCommand implements Callable<Integer> {
                 options.keep(),
                 options.open(),
                 options.workload().kind().contract());
+        if (!(options.placement() instanceof Placement.Loopback)) {
+            err.println("copying the program to " + options.nodes() + " hosts");
+        }
         ClusterRun run = new ClusterRun(options, setup, err);
         Thread hook = new Thread(run::close, "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
+import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import org.tallystick.crypto.SignatureProvider;
 
@@ -28,6 +29,7 @@ import org.tallystick.crypto.SignatureProvider;
  * @param data where the cluster lives; empty for a temporary directory that is removed at the end
  * @param json where the result is written
  * @param keep whether the cluster goes on after the check, until Ctrl-C
+ * @param placement where the nodes run
  * @param terminal whether progress can be drawn in place
  */
 record ClusterOptions(
@@ -47,6 +49,7 @@ record ClusterOptions(
         Optional<Path> data,
         Optional<Path> json,
         boolean keep,
+        Placement placement,
         boolean terminal) {
     /** Checks the bounds; a message is for the person at the command line. */
     ClusterOptions {
@@ -67,6 +70,9 @@ record ClusterOptions(
                 "--duration must be positive");
         require(!chaos || workload.reads() < 1, "--chaos needs some writes, so --reads below 1");
         require(!chaos || nodes >= 4, "--chaos needs at least 4 nodes, as fewer cannot do without one");
+        require(
+                placement instanceof Placement.Loopback || (data.isEmpty() && !keep),
+                "--hosts and --delay go without --data and --keep");
     }
 
     private static void require(boolean condition, String message) {

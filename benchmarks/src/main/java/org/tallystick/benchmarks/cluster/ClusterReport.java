@@ -26,6 +26,7 @@ import org.tallystick.contract.staking.StakingRecords.Summary;
  * @param diskBytesPerTransaction growth of a node's directory for each final transaction of this run, the mean of the nodes
  * @param chaos what was done to the nodes, if anything
  * @param staking validators, stake and rewards at the end, of an open network
+ * @param placement where the nodes were, as named fields; empty on loopback
  * @param notes what was out of the ordinary, with how often
  */
 record ClusterReport(
@@ -38,6 +39,7 @@ record ClusterReport(
         double diskBytesPerTransaction,
         Optional<Chaos.Result> chaos,
         Optional<Summary> staking,
+        Map<String, Object> placement,
         Map<String, Long> notes) {
     private static final int MAX_STEPS = 8;
     private static final int MAX_PROBLEMS = 5;
@@ -82,6 +84,9 @@ record ClusterReport(
             fields.put("rewards", rewards(summary));
             fields.put("burned", summary.token().burned().units());
         });
+        if (!placement.isEmpty()) {
+            fields.put("placement", placement);
+        }
         fields.put("seed", options.seed());
         fields.put("java", System.getProperty("java.version"));
         fields.put("limits", limits.fields());
@@ -145,6 +150,7 @@ record ClusterReport(
                 limits.checks().batched() / options.nodes(),
                 write);
         row(lines, "start", "first %s final after %.1f s", write, firstFinalMillis / 1000.0);
+        placementRow(lines);
         staking.ifPresent(summary -> stakeRow(lines, summary));
         chaos.ifPresent(result -> row(
                 lines,
@@ -230,6 +236,19 @@ record ClusterReport(
                 millisAtPercentile.applyAsDouble(50),
                 millisAtPercentile.applyAsDouble(99),
                 millisAtPercentile.applyAsDouble(100));
+    }
+
+    private void placementRow(List<String> lines) {
+        if (placement.get("router") instanceof Map<?, ?> router) {
+            row(
+                    lines,
+                    "delays",
+                    "%.1f ms late at p99, %,d packets lost",
+                    router.get("late_ms_p99"),
+                    router.get("lost"));
+        } else if (!placement.isEmpty()) {
+            row(lines, "hosts", "one for each node; \"machine\" is that of the load");
+        }
     }
 
     private static void stakeRow(List<String> lines, Summary summary) {

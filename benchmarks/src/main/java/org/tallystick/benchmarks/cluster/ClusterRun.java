@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,6 @@ import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.workload.Workload;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
-import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Summary;
@@ -70,11 +70,11 @@ final class ClusterRun implements AutoCloseable {
     private long residentMax;
     private Optional<Chaos.Result> chaos = Optional.empty();
 
-    ClusterRun(ClusterOptions options, ClusterSetup setup, PrintWriter err) {
+    ClusterRun(ClusterOptions options, ClusterSetup setup, PrintWriter err) throws IOException {
         this.options = options;
         this.setup = setup;
         this.random = new Random(options.seed());
-        cluster = new Cluster(setup, options.crypto(), desk);
+        cluster = new Cluster(setup, options.crypto(), options.placement(), desk);
         progress = new Progress(cluster, meter, options.workload().noun(), err, options.terminal());
         stake = setup.openNetwork().map(network -> new StakeStory(network, setup.cluster(), cluster));
     }
@@ -174,7 +174,9 @@ final class ClusterRun implements AutoCloseable {
         Load first = options.clients() > 0 ? closedLoop() : openLoop(options.rate());
         first.start();
         TimeUnit.NANOSECONDS.sleep(options.warmup().toNanos());
+        cluster.observePlacement(); // what came before does not count
         measured.add(measure(first, options.rate(), problems));
+        Map<String, Object> placement = cluster.observePlacement();
         for (double part : options.loads()) {
             double rate = Math.max(1, Math.rint(part * measured.get(0).requestsPerSecond()));
             progress.phase(
@@ -206,6 +208,7 @@ final class ClusterRun implements AutoCloseable {
                 (diskBytes() - diskAtStart) / (double) options.nodes() / Math.max(1, verdict.transactions()),
                 chaos,
                 staking,
+                placement,
                 book.notes());
     }
 
@@ -286,7 +289,7 @@ final class ClusterRun implements AutoCloseable {
     private long diskBytes() throws IOException {
         long sum = 0;
         for (NodeHandle node : cluster.nodes()) {
-            sum += ProcessUsage.directoryBytes(node.store());
+            sum += node.diskBytes();
         }
         return sum;
     }

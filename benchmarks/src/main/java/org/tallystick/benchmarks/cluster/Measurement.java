@@ -102,7 +102,10 @@ record Measurement(
 
     private static Map<String, Object> percentiles(Meter.Counts counts) {
         Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("p10", millis(counts, 10));
+        fields.put("p25", millis(counts, 25));
         fields.put("p50", millis(counts, 50));
+        fields.put("p75", millis(counts, 75));
         fields.put("p90", millis(counts, 90));
         fields.put("p99", millis(counts, 99));
         fields.put("p999", millis(counts, 99.9));

@@ -22,6 +22,11 @@ final class Figures {
         return find(result, List.of(path)).orElse(null) instanceof Number number ? number.doubleValue() : 0;
     }
 
+    /** A figure as results hold it: with three decimals. */
+    static double round(double value) {
+        return Math.round(value * 1000) / 1000.0;
+    }
+
     /** The median of a number over several results; 0 if there are no results. */
     static double median(List<Map<String, Object>> results, String... path) {
         double[] sorted = results.stream()

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
             SimulateCommand.class,
             ExploreCommand.class,
             AttachmentsCommand.class,
+            WanCommand.class,
             CompareCommand.class,
             LabClusterCommand.class
         },

@@ -1,31 +1,40 @@
 package org.tallystick.benchmarks.lab;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.cluster.HostOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The settings of a simulated run, with real processes on this machine. */
+/** The settings of a simulated run, with real processes. */
 @Command(
         name = "cluster",
         sortOptions = false,
         description = {
-            "Repeats a simulated run with real processes on loopback.",
-            "Both results carry the hash of the settings. The only possible fault is crash. With"
+            "Repeats a simulated run with real processes.",
+            "Both results carry the hash of the settings. Without --hosts, a network other than loopback is made of"
+                    + " namespaces with delays. The only possible fault is crash. With"
                     + " --report it measures engines and workloads at several loads, and writes charts and CSV."
         })
 final class LabClusterCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
     @Mixin
     private ManifestOptions options;
+
+    @Mixin
+    private HostOptions hosts;
 
     @Mixin
     private ClusterReportOptions report;
@@ -36,28 +45,24 @@ final class LabClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (report.wanted()) {
+            if (!hosts.words().isEmpty()) {
+                throw new IllegalArgumentException("--hosts and --load-on go with one run, not with --report");
+            }
             return report.make(LabClusterCommand::run, System.out);
         }
         if (json == null) {
             throw new IllegalArgumentException("give --json FILE for one run, or --report --out DIR for a sweep");
         }
         Manifest manifest = options.manifest();
+        PrintWriter out = spec.commandLine().getOut();
+        Optional<String> warmup =
+                Optional.ofNullable(spec.commandLine().getParseResult().matchedOptionValue("--warmup", null));
+        RealRun run = new RealRun(manifest, hosts.words(), warmup);
         Files.createDirectories(json.toAbsolutePath().getParent());
-        Path report = Files.createTempFile("cluster", ".json");
-        List<String> command = command(manifest, report);
-        System.out.println(String.join(" ", command));
-        int status = inCheckout(command).inheritIO().start().waitFor();
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("manifest", manifest.text());
-        figures.put("manifest_hash", manifest.hash());
-        figures.put("command", String.join(" ", command));
-        if (Files.size(report) > 0) {
-            figures.putAll(Json.read(report));
-        }
-        Files.delete(report);
-        Json.write(json, figures);
-        System.out.println("manifest_hash " + manifest.hash());
-        return status;
+        RealRun.Result result = run.run(out, spec.commandLine().getErr());
+        Json.write(json, result.figures());
+        out.println("manifest_hash " + manifest.hash());
+        return result.status();
     }
 
     private static int run(List<String> command, Path log) throws IOException, InterruptedException {
@@ -69,31 +74,5 @@ final class LabClusterCommand implements Callable<Integer> {
 
     private static ProcessBuilder inCheckout(List<String> command) {
         return new ProcessBuilder(command).directory(Checkout.root().toFile());
-    }
-
-    private static List<String> command(Manifest manifest, Path report) {
-        if (!manifest.network().equals("loopback")) {
-            throw new IllegalArgumentException("processes on one machine have the network loopback; measure "
-                    + manifest.network() + " in simulation");
-        }
-        boolean crash = manifest.faults().startsWith("crash");
-        if (!manifest.faults().isEmpty() && (!crash || manifest.faults().contains(","))) {
-            throw new IllegalArgumentException("of the faults only crash can be made real, not " + manifest.faults());
-        }
-        List<String> command = new ArrayList<>(ClusterSeries.COMMAND);
-        command.addAll(List.of("--nodes", Integer.toString(manifest.validators())));
-        if (!manifest.engine().equals("bft")) {
-            command.addAll(List.of("--engine", manifest.engine()));
-        }
-        int clients = manifest.load().clients();
-        command.addAll(List.of("--clients", Integer.toString(clients)));
-        command.addAll(List.of("--accounts", Integer.toString(Math.max(2, clients))));
-        command.addAll(List.of("--duration", Math.max(1, manifest.lasting() / 1_000_000_000) + "s"));
-        command.addAll(List.of("--seed", Long.toString(manifest.seed())));
-        if (crash) {
-            command.add("--chaos");
-        }
-        command.addAll(List.of("--json", report.toString()));
-        return command;
     }
 }

@@ -86,6 +86,7 @@ final class LabMeasurement {
                         .toList());
         all.put("receipt_p50_ms", round(meter.receipts().quantile(0.5) / NANOS_PER_MILLI));
         all.put("receipt_p99_ms", round(meter.receipts().quantile(0.99) / NANOS_PER_MILLI));
+        all.put("receipt_ms", receiptPercentiles());
         all.put("mean_delay_ms", round(delay));
         int quorum = validators - Engines.named(manifest.engine()).maxFaulty(validators);
         double bound = new DelayBound(scenario.network(), validators, quorum).median() / NANOS_PER_MILLI;
@@ -107,6 +108,15 @@ final class LabMeasurement {
         all.put("events_per_core_s", round(result.events() * 1e9 / processorNanos));
         all.put("scenario", ScenarioText.of(scenario));
         return all;
+    }
+
+    /** With the names that the cluster command gives them in {@code finality_ms}. */
+    private Map<String, Object> receiptPercentiles() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (int percent : WanComparison.PERCENTILES) {
+            fields.put("p" + percent, round(meter.receipts().quantile(percent / 100.0) / NANOS_PER_MILLI));
+        }
+        return fields;
     }
 
     private long forks() {

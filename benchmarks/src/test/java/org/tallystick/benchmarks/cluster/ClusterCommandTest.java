@@ -7,12 +7,15 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.benchmarks.Bench;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** What the command answers before it starts a node; {@link ClusterCommandIT} runs real clusters. */
 class ClusterCommandTest {
@@ -58,6 +61,32 @@ class ClusterCommandTest {
         assertThat(execute("--data", other.toString())).isEqualTo(3);
         assertThat(err.toString()).contains("give an empty directory");
         assertThat(other).isDirectoryContaining(file -> file.endsWith("letter.txt"));
+    }
+
+    @Test
+    void aPlacementThatCannotBeIsAUsageError() throws Exception {
+        String hosts = "--hosts=" + Files.writeString(directory.resolve("hosts"), "a ssh a\nb ssh b\n");
+        assertThat(execute(hosts)).isEqualTo(2);
+        assertThat(execute(hosts, "--delay=wan")).isEqualTo(2);
+        assertThat(execute("--delay=moon")).isEqualTo(2);
+        assertThat(execute("--delay=wan", "--keep")).isEqualTo(2);
+        assertThat(execute("--load-on=ssh a", "--keep")).isEqualTo(2);
+        assertThat(err.toString())
+                .contains(
+                        "4 nodes need as many hosts",
+                        "either --hosts or --delay",
+                        "there is no network \"moon\"",
+                        "--delay go without --data and --keep",
+                        "--load-on goes without");
+    }
+
+    @Test
+    void theLoadOnAnotherMachineGetsTheOptionsThatNameNothingOfThisOne() {
+        ParseResult parsed = new CommandLine(ClusterCommand.class)
+                .registerConverter(Duration.class, text -> Duration.ZERO)
+                .parseArgs(
+                        "--loads", "1,2", "--json", "a", "--chaos", "--load-on", "ssh b", "--loads=3", "--warmup=1s");
+        assertThat(HostedLoad.handedOn(parsed)).containsExactly("--loads=1,2", "--loads=3", "--chaos", "--warmup=1s");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** etcd, the API server and the controller of StatefulSets, on one loopback address. There is no scheduler and no kubelet. */
+/** etcd, the API server and the controllers of StatefulSets and jobs, on one loopback address. There is no scheduler and no kubelet. */
 final class ControlPlane implements AutoCloseable {
     static final String NAMESPACE = "towns";
 
@@ -70,7 +70,7 @@ final class ControlPlane implements AutoCloseable {
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> shell(directory, "kubectl get --raw /readyz"));
         launch(
-                "kube-controller-manager --kubeconfig=config --controllers=statefulset --leader-elect=false --secure-port=0");
+                "kube-controller-manager --kubeconfig=config --controllers=statefulset,job --leader-elect=false --secure-port=0");
         shell(directory, "kubectl create namespace " + NAMESPACE);
         shell(directory, "kubectl label namespace " + NAMESPACE + " pod-security.kubernetes.io/enforce=restricted");
     }

@@ -48,7 +48,7 @@ public final class ControlHandler {
 
     private final FrameBuffer answers = new FrameBuffer(MAX_WAITING);
 
-    /** With a directory for {@link SyncProbe}. */
+    /** With the directory of the node, for {@link SyncProbe} and {@link NodeUsage}. */
     public ControlHandler(Ledger ledger, Path directory) {
         this.ledger = ledger;
         this.directory = directory;
@@ -109,7 +109,9 @@ public final class ControlHandler {
                 long nanos = ControlCodec.range(frame.payload()).from();
                 yield CompletableFuture.supplyAsync(() -> syncs(nanos));
             }
-
+            case USAGE ->
+                CompletableFuture.supplyAsync(
+                        () -> NodeUsage.measure(directory.resolve("store")).encode());
             case ERROR -> throw new MalformedException("an error is no request");
         };
     }

@@ -24,7 +24,9 @@ public enum ControlKind {
     /** The request names for how long; the answer is a list of times in nanoseconds, see {@link SyncProbe}. */
     SYNCS(7),
     /** As {@link #BLOCKS}, with the sender and the call of each transaction. */
-    BLOCKS_WITH_CONTENT(8);
+    BLOCKS_WITH_CONTENT(8),
+    /** The request is empty; the answer is a {@link NodeUsage}. */
+    USAGE(9);
 
     private final int tag;
 

@@ -3,6 +3,8 @@ package org.tallystick.benchmarks.cluster.node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -20,12 +22,42 @@ public final class Cluster implements AutoCloseable {
     private final LocalCluster local;
     private final List<NodeHandle> nodes;
 
-    /** Starts no node yet. The listener hears the answers of all nodes. */
-    public Cluster(ClusterSetup setup, SignatureProvider crypto, NodeLink.Listener listener) {
+    /** Empty if the nodes are children of this process. */
+    private final Optional<Deployment> deployment;
+
+    /** Prepares the hosts, if there are any, and starts no node yet. The listener hears the answers of all nodes. */
+    public Cluster(ClusterSetup setup, SignatureProvider crypto, Placement placement, NodeLink.Listener listener)
+            throws IOException {
         this.local = setup.cluster();
+        try {
+            this.deployment = placement instanceof Placement.Loopback
+                    ? Optional.empty()
+                    : Optional.of(Deployment.open(placement, setup, crypto));
+        } catch (IOException | RuntimeException e) {
+            local.close();
+            throw e;
+        }
         this.nodes = IntStream.range(0, local.size())
-                .mapToObj(index -> new NodeHandle(local, index, setup.command(index, crypto), listener))
+                .mapToObj(index -> new NodeHandle(index, local.name(index), site(index, setup, crypto), listener))
                 .toList();
+    }
+
+    private NodeSite site(int index, ClusterSetup setup, SignatureProvider crypto) {
+        return deployment.isPresent()
+                ? deployment.get().site(index)
+                : new LocalSite(local, index, setup.command(index, crypto, setup.directory()));
+    }
+
+    /** Where the nodes are, and how true any delays were since the last call, as named fields. Empty on loopback. */
+    public Map<String, Object> observePlacement() throws IOException {
+        if (deployment.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Object> fields = deployment.get().observe();
+        fields.put(
+                "link_round_trip_ms",
+                nodes.stream().map(NodeHandle::linkRoundTripMillis).toList());
+        return fields;
     }
 
     public List<NodeHandle> nodes() {
@@ -151,6 +183,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(NodeHandle::retire);
+        deployment.ifPresent(Deployment::close);
         local.close();
     }
 }

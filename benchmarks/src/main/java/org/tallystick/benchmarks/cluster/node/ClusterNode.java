@@ -43,6 +43,9 @@ public final class ClusterNode {
         System.setOut(System.err); // nothing else may get between the answers
         int code = 0;
         try {
+            if (isHosted()) {
+                HostedNode.prepare(Path.of(words[0]));
+            }
             LocalCluster cluster = LocalCluster.attach(Path.of(words[0]));
             int index = Integer.parseInt(words[1]);
             Ledger ledger = open(cluster, index, SignatureProvider.valueOf(words[2]), Integer.parseInt(words[3]));
@@ -58,10 +61,17 @@ public final class ClusterNode {
         System.exit(code);
     }
 
+    private static boolean isHosted() {
+        return System.getProperty(HostedNode.ADDRESSES) != null;
+    }
+
     private static Ledger open(LocalCluster cluster, int index, SignatureProvider crypto, int pagePort) {
         Identity identity =
                 Identity.openOrCreate(ClusterSetup.keyFile(cluster, index), ClusterSetup.passphrase(cluster));
         LedgerBuilder builder = cluster.builder(index).identity(identity).signatures(crypto);
+        if (isHosted()) {
+            builder.transport(HostedNode.transport(index));
+        }
         if (cluster.genesis().staking().isPresent()) {
             builder.trustingPeriod(TRUSTED_FOR);
         }

@@ -212,7 +212,7 @@ public final class ClusterSetup {
         return cluster.accountKey(purpose).seed(SecretAccess.granted());
     }
 
-    private static Path libraries(Path directory) {
+    static Path libraries(Path directory) {
         return directory.resolve("native");
     }
 
@@ -221,11 +221,20 @@ public final class ClusterSetup {
         return cluster;
     }
 
-    /** How the process of a node is started. */
-    ChildJvm.Command command(int node, SignatureProvider crypto) {
-        return NodeCommand.of(libraries(directory))
+    Path directory() {
+        return directory;
+    }
+
+    /** The file on this machine that gets the error output of a node. */
+    Path log(int node) {
+        return cluster.directory(node).resolve("node.log");
+    }
+
+    /** How the process of a node is started; {@code home} is the cluster's directory as the node sees it. */
+    ChildJvm.Command command(int node, SignatureProvider crypto, Path home) {
+        return NodeCommand.of(libraries(home))
                 .arguments(crypto.name(), node == 0 ? pagePort : ClusterNode.NO_PAGE)
-                .errorsTo(cluster.directory(node).resolve("node.log"));
+                .errorsTo(log(node));
     }
 
     /** The key file of a governor, from 0; only a cluster that was made with a page has them. */

@@ -1,24 +1,21 @@
 package org.tallystick.benchmarks.cluster.node;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
-import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.node.cluster.ChildJvm;
-import org.tallystick.node.cluster.LocalCluster;
 
 /** One node of the cluster as the coordinator sees it: its process, which may be killed and started again, and the link to it. */
 public final class NodeHandle {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHandle.class);
+    private static final int ROUND_TRIPS = 3;
 
     /** Where a node stands. */
     public enum State {
@@ -35,11 +32,14 @@ public final class NodeHandle {
     }
 
     private final int index;
-    private final LocalCluster cluster;
-    private final ChildJvm.Command command;
+    private final String name;
+    private final NodeSite site;
     private final NodeLink.Listener listener;
 
-    private ChildJvm child;
+    /** Held while a process starts. That can take a login on another host, which the load must not wait for. */
+    private final Object starting = new Object();
+
+    private Process process;
     private State state = State.STOPPED;
     private NodeLink link;
     private NodeReport report;
@@ -48,34 +48,35 @@ public final class NodeHandle {
     private boolean retired;
     private Duration cpuOfEarlier = Duration.ZERO;
 
-    NodeHandle(LocalCluster cluster, int index, ChildJvm.Command command, NodeLink.Listener listener) {
-        this.cluster = cluster;
+    NodeHandle(int index, String name, NodeSite site, NodeLink.Listener listener) {
         this.index = index;
-        this.command = command;
+        this.name = name;
+        this.site = site;
         this.listener = listener;
     }
 
     public String name() {
-        return cluster.name(index);
+        return name;
     }
 
-    /** The directory of its store. */
-    public Path store() {
-        return cluster.storage(index).directory();
+    /** The size of its store. */
+    public long diskBytes() throws IOException {
+        return site.diskBytes(link());
     }
 
-    /** Starts the process and returns at once. After {@link #retire} it does nothing. */
-    public synchronized void start() throws IOException {
-        if (retired) {
-            return;
+    /** Starts the process, and does not wait until the node is open. After {@link #retire} it does nothing. */
+    public void start() throws IOException {
+        synchronized (starting) {
+            if (!retired) {
+                long began = System.nanoTime();
+                started(site.start(), began);
+            }
         }
-        startedNanos = System.nanoTime();
-        try {
-            child = cluster.spawn(index, command);
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-        Process started = child.process();
+    }
+
+    private synchronized void started(Process started, long began) {
+        startedNanos = began;
+        process = started;
         state = State.STARTING;
         report = null;
         starts++;
@@ -85,39 +86,40 @@ public final class NodeHandle {
     }
 
     private synchronized void opened(Process which) {
-        if (child.process() == which && state == State.STARTING) {
+        if (process == which && state == State.STARTING) {
             state = State.UP;
         }
     }
 
     private synchronized void ended(Process which) {
-        if (child.process() == which && (state == State.STARTING || state == State.UP)) {
+        if (process == which && (state == State.STARTING || state == State.UP)) {
             LOG.error("{} ended by itself with {}", name(), which.exitValue());
             state = State.DIED;
         }
     }
 
     /** Ends the process with SIGKILL, and returns when it is gone. */
-    public void kill() {
+    public void kill() throws IOException {
+        Duration used = site.cpu(link());
         synchronized (this) {
             state = State.KILLED;
             report = null;
-            cpuOfEarlier = cpuOfEarlier.plus(ProcessUsage.cpu(child.process().toHandle()));
+            cpuOfEarlier = cpuOfEarlier.plus(used);
             link.close();
         }
-        cluster.kill(index);
+        site.kill();
     }
 
     /** Announces that the cluster closes: the end of the process is expected, and no other is started. */
-    synchronized void retire() {
-        retired = true;
-        if (isAlive()) {
-            state = State.STOPPED;
+    void retire() {
+        synchronized (starting) {
+            retired = true;
         }
-    }
-
-    private boolean isAlive() {
-        return child != null && child.isAlive();
+        synchronized (this) {
+            if (process != null && process.isAlive()) {
+                state = State.STOPPED;
+            }
+        }
     }
 
     /** Asks the node how it is doing; the answer appears in {@link #report}. */
@@ -177,16 +179,30 @@ public final class NodeHandle {
     }
 
     /** Processor time of all its processes so far. */
-    synchronized Duration cpu() {
-        return isAlive() ? cpuOfEarlier.plus(ProcessUsage.cpu(child.process().toHandle())) : cpuOfEarlier;
+    Duration cpu() {
+        Duration present = site.cpu(link());
+        synchronized (this) {
+            return cpuOfEarlier.plus(present);
+        }
     }
 
-    public synchronized long residentMegabytes() {
-        return isAlive() ? ProcessUsage.kibibytes(child.process().pid(), "VmRSS") >> 10 : 0;
+    public long residentMegabytes() {
+        return site.residentKibibytes(link()) >> 10;
+    }
+
+    /** The shortest of some round trips over the link, in ms; every time that a client sees includes one. */
+    double linkRoundTripMillis() {
+        long shortest = Long.MAX_VALUE;
+        for (int attempt = 0; attempt < ROUND_TRIPS; attempt++) {
+            long before = System.nanoTime();
+            refresh().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+            shortest = Math.min(shortest, System.nanoTime() - before);
+        }
+        return Math.round(shortest / 1e3) / 1e3;
     }
 
     /** The last line that the process wrote to its error output, or nothing. */
-    public synchronized String lastWords() {
-        return child == null ? "" : child.lastError();
+    public String lastWords() {
+        return site.lastWords();
     }
 }

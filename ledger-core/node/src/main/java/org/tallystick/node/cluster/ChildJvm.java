@@ -239,8 +239,19 @@ public final class ChildJvm implements AutoCloseable {
         private List<String> words(List<String> firstArguments) {
             List<String> words = new ArrayList<>();
             words.add(javaHome.resolve("bin").resolve("java").toString());
-            words.addAll(jvmOptions);
-            words.addAll(List.of("-cp", classPath()));
+            words.addAll(javaArguments(classPath(), firstArguments));
+            return words;
+        }
+
+        /**
+         * The words that follow {@code java}, for a caller that starts the program itself, such as on another machine. That
+         * needs {@link #endsWithItsInput}, since the program cannot see this process there.
+         *
+         * @param firstArguments for {@code main}, before those of {@link #arguments}
+         */
+        public List<String> javaArguments(String classPath, List<String> firstArguments) {
+            List<String> words = new ArrayList<>(jvmOptions);
+            words.addAll(List.of("-cp", classPath));
             if (watchesParent) {
                 words.add(ParentWatchdog.class.getName());
                 words.add(Long.toString(ProcessHandle.current().pid()));

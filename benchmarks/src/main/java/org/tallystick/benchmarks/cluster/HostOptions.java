@@ -1,0 +1,68 @@
+package org.tallystick.benchmarks.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.benchmarks.cluster.host.Host;
+import org.tallystick.benchmarks.cluster.node.Placement;
+import picocli.CommandLine.Option;
+
+/** The options that put nodes and load on other machines. */
+public final class HostOptions {
+    @Option(
+            names = "--hosts",
+            paramLabel = "FILE",
+            description = "Run the nodes on other machines. FILE has a line for each: the address for its peers, and a"
+                    + " command that runs a program there, as in: 10.0.0.1 ssh bench@10.0.0.1.")
+    private Path hosts;
+
+    @Option(
+            names = "--load-on",
+            paramLabel = "COMMAND",
+            description =
+                    "Run the load on the machine that COMMAND reaches. The commands of --hosts are run from there.")
+    private String loadOn;
+
+    /** The options as they were given, for another command. */
+    public List<String> words() {
+        List<String> words = new ArrayList<>();
+        if (hosts != null) {
+            words.add("--hosts=" + hosts.toAbsolutePath());
+        }
+        loadOn().ifPresent(command -> words.add("--load-on=" + command));
+        return words;
+    }
+
+    Optional<String> loadOn() {
+        return Optional.ofNullable(loadOn);
+    }
+
+    /**
+     * Where some nodes run.
+     *
+     * @param delay the value of {@code --delay}
+     * @throws IllegalArgumentException with a message for the person at the command line
+     */
+    Placement placement(int nodes, Optional<String> delay) {
+        if (hosts == null) {
+            return delay.isPresent() ? new Placement.Delayed(delay.get()) : new Placement.Loopback();
+        }
+        if (delay.isPresent()) {
+            throw new IllegalArgumentException("give either --hosts or --delay");
+        }
+        List<Host> all;
+        try {
+            all = Host.parseAll(Files.readString(hosts));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("--hosts cannot be read: " + e, e);
+        }
+        if (all.size() < nodes) {
+            throw new IllegalArgumentException(
+                    nodes + " nodes need as many hosts, and " + hosts + " has " + all.size());
+        }
+        return new Placement.OnHosts(all.subList(0, Math.max(0, nodes)));
+    }
+}

@@ -1,0 +1,79 @@
+package org.tallystick.benchmarks.cluster.delay;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import org.tallystick.testkit.sim.SimProfile;
+
+/**
+ * Holds each packet for the delay between its two nodes. A packet is an Ethernet frame in VXLAN (RFC 7348), and the last byte of
+ * a MAC address is the number of a node, from 1. Packets between two nodes keep their order. Not safe for use by several threads.
+ */
+final class DelayLine {
+    /** About 100 MB. Further packets are dropped, as by a router with full buffers. */
+    static final int MAX_PACKETS = 65_536;
+
+    private static final int VXLAN_HEADER_BYTES = 8;
+    private static final int MAC_BYTES = 6;
+    private static final int DESTINATION = VXLAN_HEADER_BYTES;
+    private static final int SOURCE = DESTINATION + MAC_BYTES;
+    private static final byte MAC_PREFIX = 2; // locally administered, and no broadcast
+
+    /** A packet for the node with the index {@code to}. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without a copy
+    record Packet(long dueNanos, long number, int to, byte[] bytes) {}
+
+    private final SimProfile profile;
+    private final int nodes;
+    private final PriorityQueue<Packet> waiting =
+            new PriorityQueue<>(Comparator.comparingLong(Packet::dueNanos).thenComparingLong(Packet::number));
+    private long accepted;
+    private long dropped;
+
+    DelayLine(SimProfile profile, int nodes) {
+        this.profile = profile;
+        this.nodes = nodes;
+    }
+
+    /** The MAC address of the node with an index. */
+    static String macOf(int node) {
+        return String.format("%02x:00:00:00:00:%02x", MAC_PREFIX, node + 1);
+    }
+
+    /** Takes a packet. One that is not from a node to a node is ignored. */
+    void add(byte[] bytes, long nowNanos) {
+        int from = nodeAt(bytes, SOURCE);
+        int to = nodeAt(bytes, DESTINATION);
+        if (from < 0 || to < 0) {
+            return;
+        }
+        if (waiting.size() == MAX_PACKETS) {
+            dropped++;
+        } else {
+            waiting.add(new Packet(nowNanos + profile.oneWay(from, to), accepted++, to, bytes));
+        }
+    }
+
+    private int nodeAt(byte[] bytes, int offset) {
+        if (bytes.length < offset + MAC_BYTES || bytes[offset] != MAC_PREFIX) {
+            return -1;
+        }
+        int node = Byte.toUnsignedInt(bytes[offset + MAC_BYTES - 1]) - 1;
+        return node < nodes ? node : -1;
+    }
+
+    /** Nanoseconds until a packet is due: at most 0 if one is, and {@link Long#MAX_VALUE} if none waits. */
+    long nanosToNext(long nowNanos) {
+        return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peek().dueNanos() - nowNanos;
+    }
+
+    /** Removes the first packet that is due. */
+    Optional<Packet> poll(long nowNanos) {
+        return nanosToNext(nowNanos) <= 0 ? Optional.of(waiting.remove()) : Optional.empty();
+    }
+
+    /** How many packets found the line full. */
+    long dropped() {
+        return dropped;
+    }
+}

@@ -1,0 +1,201 @@
+package org.tallystick.benchmarks.cluster.delay;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.cluster.host.Host;
+import org.tallystick.benchmarks.cluster.host.HostShell;
+
+/**
+ * Linux network namespaces that stand in for machines: one for each node, and one for a {@link DelayRouter} between them.
+ *
+ * <p>A node's address belongs to a VXLAN device, which hands each packet to the router over a veth pair. This needs neither
+ * netem nor native code. No namespace has a name or a link to the machine's own network. Each is held by a process that ends with
+ * its input, so none is left behind, however this JVM ends. A user other than root gets a user namespace around them.
+ */
+public final class Namespaces implements AutoCloseable {
+    /** A node's number is one byte of its addresses. */
+    private static final int MAX_NODES = 254;
+
+    private static final String NEEDS =
+            "network namespaces need Linux with veth and vxlan, the programs ip, unshare and"
+                    + " nsenter, and root or the right to make user namespaces; ";
+
+    /** Only root has the directories of system programs on its path. */
+    private static final String FIND_IP = "PATH=$PATH:/usr/sbin:/sbin";
+
+    private final List<HostShell> holders = new ArrayList<>();
+    private final List<Host> hosts = new ArrayList<>();
+    private final Redirect errors;
+    private final boolean isRoot;
+    private final HostShell hub;
+    private Process router;
+
+    private Namespaces(Path directory) throws IOException {
+        errors = Redirect.appendTo(
+                Files.createDirectories(directory).resolve("router.log").toFile());
+        isRoot = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        hub = hold(isRoot ? "unshare --net" : "unshare --user --map-root-user --net");
+    }
+
+    /**
+     * Makes the namespaces, and blocks until the router runs.
+     *
+     * @param network the simulator's name of the delays, such as {@code wan}
+     * @param directory for the router's log, and as the scratch space of all hosts
+     * @throws IOException with what is needed, if this machine or user cannot make them
+     */
+    public static Namespaces open(String network, int nodes, Path directory) throws IOException {
+        Namespaces namespaces = wire(nodes, directory);
+        try {
+            namespaces.startRouter(network, nodes);
+            return namespaces;
+        } catch (IOException | RuntimeException e) {
+            namespaces.close();
+            throw e;
+        }
+    }
+
+    /** Why this machine or user cannot make namespaces; empty if it can. Writes a log into the directory. */
+    public static Optional<String> obstacle(Path directory) {
+        try {
+            wire(1, directory).close();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private static Namespaces wire(int nodes, Path directory) throws IOException {
+        if (nodes < 1 || nodes > MAX_NODES) {
+            throw new IllegalArgumentException("there can be 1 to " + MAX_NODES + " namespaces, not " + nodes);
+        }
+        Namespaces namespaces = null;
+        try {
+            namespaces = new Namespaces(directory);
+            for (int node = 0; node < nodes; node++) {
+                namespaces.add(node, nodes, directory);
+            }
+            return namespaces;
+        } catch (IOException | UnsupportedOperationException e) {
+            if (namespaces != null) {
+                namespaces.close();
+            }
+            throw new IOException(NEEDS + e.getMessage(), e);
+        }
+    }
+
+    private HostShell hold(String command) throws IOException {
+        HostShell holder = HostShell.open(command, errors);
+        holders.add(holder);
+        holder.run(FIND_IP);
+        return holder;
+    }
+
+    private String enter(HostShell holder) {
+        return "nsenter --target " + holder.pid() + (isRoot ? "" : " --user --preserve-credentials") + " --net";
+    }
+
+    private void add(int node, int nodes, Path directory) throws IOException {
+        HostShell holder = hold(enter(hub) + " unshare --net");
+        String wire = "wire" + node;
+        ip(
+                hub,
+                List.of(
+                        "link add " + wire + " mtu 1600 type veth peer name wire mtu 1600 netns " + holder.pid(),
+                        "address add " + wireEndOfRouter(node) + "/30 dev " + wire,
+                        "link set " + wire + " up"));
+        // No network card takes part, so nothing would cut a large segment into packets or fill in the checksum of TCP.
+        // With gso_max_segs the sender does the first, and with remote checksum offload the receiver does the second.
+        List<String> commands = new ArrayList<>(List.of(
+                "link set lo up",
+                "address add " + wireEndOfNode(node) + "/30 dev wire",
+                "link set wire up",
+                "link add wan address " + DelayLine.macOf(node) + " mtu 1500 gso_max_segs 1 type vxlan id 1 remote "
+                        + wireEndOfRouter(node) + " dstport " + DelayRouter.PORT
+                        + " nolearning udpcsum remcsumtx remcsumrx",
+                "address add " + addressOf(node) + "/24 dev wan",
+                "link set wan up"));
+        for (int peer = 0; peer < nodes; peer++) {
+            commands.add("neighbour add " + addressOf(peer) + " lladdr " + DelayLine.macOf(peer) + " dev wan");
+        }
+        ip(holder, commands);
+        List<String> variables = List.of(
+                "JAVA_HOME=" + System.getProperty("java.home"), "TALLYSTICK_SCRATCH=" + directory.toAbsolutePath());
+        hosts.add(new Host(
+                InetSocketAddress.createUnresolved(addressOf(node), Host.DEFAULT_PORT),
+                enter(holder) + " env " + HostShell.quote(variables)));
+    }
+
+    private static void ip(HostShell holder, List<String> commands) throws IOException {
+        holder.run("printf '%s\\n' " + HostShell.quote(commands) + " | ip -batch -");
+    }
+
+    private static String addressOf(int node) {
+        return "10.200.0." + (node + 1);
+    }
+
+    private static String wireEndOfRouter(int node) {
+        return "10.201." + node + ".1";
+    }
+
+    static String wireEndOfNode(int node) {
+        return "10.201." + node + ".2";
+    }
+
+    private void startRouter(String network, int nodes) throws IOException {
+        router = hub.become(HostShell.quote(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-Xmn8m", // short pauses
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+DisplayVMOutputToStderr",
+                "-Xlog:disable",
+                "-cp",
+                System.getProperty("java.class.path"),
+                DelayRouter.class.getName(),
+                network,
+                Integer.toString(nodes))));
+        takeStatistics();
+    }
+
+    /** One host for each node. Its command runs a program in the node's namespace. */
+    public List<Host> hosts() {
+        return List.copyOf(hosts);
+    }
+
+    /** What the router has done since the last call, as named fields: how true the delays were. */
+    public synchronized Map<String, Object> takeStatistics() throws IOException {
+        BufferedWriter input = router.outputWriter(StandardCharsets.UTF_8);
+        input.write("\n");
+        input.flush();
+        String answer = router.inputReader(StandardCharsets.UTF_8).readLine();
+        if (answer == null) {
+            throw new IOException("the router has ended: " + hub.lastError());
+        }
+        List<Long> numbers = Stream.of(answer.split(" ", -1)).map(Long::valueOf).toList();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("packets", numbers.get(0));
+        fields.put("lost", numbers.get(1));
+        fields.put("late_ms_p50", numbers.get(2) / 1000.0);
+        fields.put("late_ms_p99", numbers.get(3) / 1000.0);
+        return fields;
+    }
+
+    /** Ends the router and the holders. A namespace is gone once the programs that were started in it have ended too. */
+    @Override
+    public void close() {
+        holders.forEach(HostShell::close);
+    }
+}

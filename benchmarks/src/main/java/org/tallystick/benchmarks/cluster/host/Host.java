@@ -1,0 +1,87 @@
+package org.tallystick.benchmarks.cluster.host;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The machine of one node.
+ *
+ * @param address at which the other nodes reach this one; a name is looked up by them, not here
+ * @param command runs the words that follow it on that machine, such as {@code ssh bench@10.0.0.1}; a line for {@code sh}
+ */
+public record Host(InetSocketAddress address, String command) {
+    /** The port of an address that names none. */
+    public static final int DEFAULT_PORT = 30_303;
+
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern ADDRESS = Pattern.compile("(?:([\\w.-]+)|\\[([0-9a-fA-F:.]+)])(?::(\\d{1,5}))?");
+
+    /**
+     * Reads a file of hosts. A line has an address and a command. Empty lines, and those that begin with #, are skipped.
+     *
+     * @throws IllegalArgumentException with the number of the line that is wrong
+     */
+    public static List<Host> parseAll(String text) {
+        List<Host> hosts = new ArrayList<>();
+        Set<InetSocketAddress> taken = new HashSet<>();
+        List<String> lines = text.lines().map(String::strip).toList();
+        for (int index = 0; index < lines.size(); index++) {
+            String line = lines.get(index);
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            try {
+                Host host = parse(line);
+                if (!taken.add(host.address())) {
+                    throw new IllegalArgumentException("an earlier line has " + host + "; give this node another port");
+                }
+                hosts.add(host);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("line " + (index + 1) + " of the hosts: " + e.getMessage(), e);
+            }
+        }
+        return hosts;
+    }
+
+    private static Host parse(String line) {
+        String[] parts = line.split("\\s+", 2);
+        if (parts.length < 2) {
+            throw new IllegalArgumentException("write an address and a command, such as: 10.0.0.1 ssh bench@10.0.0.1");
+        }
+        return new Host(parseAddress(parts[0]), parts[1]);
+    }
+
+    /**
+     * Reads an address without looking it up.
+     *
+     * @throws IllegalArgumentException if it has none of the forms {@code name}, {@code 10.0.0.1:30304} and {@code [fd00::1]}
+     */
+    public static InetSocketAddress parseAddress(String text) {
+        Matcher parts = ADDRESS.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(text + " is no address; write name, 10.0.0.1:30304 or [fd00::1]");
+        }
+        int port = parts.group(3) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(3));
+        if (port < 1 || port > MAX_PORT) {
+            throw new IllegalArgumentException("a port must be from 1 to " + MAX_PORT + ", not " + port);
+        }
+        return InetSocketAddress.createUnresolved(parts.group(1) == null ? parts.group(2) : parts.group(1), port);
+    }
+
+    /** The line of a file of hosts. */
+    public String line() {
+        return this + " " + command;
+    }
+
+    /** The address, as {@link #parseAddress} reads it. */
+    @Override
+    public String toString() {
+        String name = address.getHostString();
+        return (name.contains(":") ? "[" + name + "]" : name) + ":" + address.getPort();
+    }
+}

@@ -1,0 +1,158 @@
+package org.tallystick.benchmarks.cluster.host;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One run's use of a host: a copy of this program, and a directory that only the user can read.
+ *
+ * <p>Both lie in {@code tallystick-bench}, below {@code $TALLYSTICK_SCRATCH} or else {@code ~/.cache}. The jars stay for later
+ * runs, until none has used them for 30 days. A shell on the host removes the directory when its input ends, so also when this
+ * JVM is killed. Safe for use by several threads.
+ */
+public final class HostSession implements AutoCloseable {
+    private static final String JAVA = "\"${JAVA_HOME:+$JAVA_HOME/bin/}java\"";
+
+    /** The check reads whole seconds. Validators reject a block whose time is far from their own. */
+    private static final long MAX_CLOCK_OFFSET_SECONDS = 2;
+
+    /** The second attempt is for a node that was still writing during the first. */
+    private static final String PREPARE = """
+            umask 077 && home=${TALLYSTICK_SCRATCH:-$HOME/.cache}/tallystick-bench &&
+            mkdir -p "$home/jars" && cd "$home" &&
+            { [ -O . ] || { echo "$home belongs to another user"; false; }; } &&
+            run=$(mktemp -d "$PWD/run-XXXXXXXX") &&
+            trap 'rm -rf "$run" 2>/dev/null || { sleep 5; rm -rf "$run"; }' EXIT &&
+            trap 'exit 1' HUP INT TERM PIPE &&
+            cd "$run" && pwd""";
+
+    private final String command;
+    private final Redirect errors;
+    private final HostShell shell;
+    private final String directory;
+    private final String classPath;
+
+    private HostSession(String command, Redirect errors, HostShell shell, ProgramJars jars) throws IOException {
+        this.command = command;
+        this.errors = errors;
+        this.shell = shell;
+        this.directory = shell.run(PREPARE);
+        this.classPath = jars.names().stream().map("../jars/"::concat).collect(Collectors.joining(":"));
+    }
+
+    /**
+     * Checks that a host has Java and the right time, and sends it the jars that it lacks.
+     *
+     * @param command see {@link Host#command}
+     * @param errors where the standard error of all programs on the host goes
+     */
+    public static HostSession open(String command, ProgramJars jars, Redirect errors) throws IOException {
+        HostShell shell = HostShell.open(command, errors);
+        try {
+            HostSession session = new HostSession(command, errors, shell, jars);
+            shell.run("command -v " + JAVA + " || { echo 'there is no java; set PATH or JAVA_HOME'; false; }");
+            session.checkClock();
+            session.install(jars);
+            return session;
+        } catch (IOException | RuntimeException e) {
+            shell.close();
+            throw e;
+        }
+    }
+
+    private void checkClock() throws IOException {
+        long before = Instant.now().getEpochSecond();
+        long theirs = Long.parseLong(shell.run("date +%s"));
+        long offset = Math.max(before - theirs, theirs - Instant.now().getEpochSecond());
+        if (offset > MAX_CLOCK_OFFSET_SECONDS) {
+            throw new IOException("the clock of `" + command + "` is " + offset + " s from this one; set both by NTP");
+        }
+    }
+
+    private void install(ProgramJars jars) throws IOException {
+        shell.run("(cd ../jars && touch -c " + HostShell.quote(jars.names())
+                + " && find . -type f -mtime +30 -exec rm -f {} +) || true"); // another run may clear up meanwhile
+        Set<String> present = shell.run("ls ../jars").lines().collect(Collectors.toSet());
+        for (String name : jars.names()) {
+            if (!present.contains(name)) {
+                shell.upload("../jars/" + name, jars.content(name));
+            }
+        }
+    }
+
+    /** The absolute path of the run's directory on the host. */
+    public String directory() {
+        return directory;
+    }
+
+    /** The class path of this program, for {@link #startJava}. */
+    public String classPath() {
+        return classPath;
+    }
+
+    /** Writes a file. Its path is relative to the run's directory, with slashes. */
+    public void upload(String path, byte[] content) throws IOException {
+        shell.run("mkdir -p \"$(dirname " + HostShell.quote(path) + ")\"");
+        shell.upload(path, content);
+    }
+
+    /** Starts Java in the run's directory, through a command of its own. The program must end with its input. */
+    public Program startJava(List<String> arguments) throws IOException {
+        HostShell own = HostShell.open(command, errors);
+        try {
+            own.run("umask 077 && cd " + HostShell.quote(directory));
+            return new Program(own, own.become(JAVA + " " + HostShell.quote(arguments)));
+        } catch (IOException | RuntimeException e) {
+            own.close();
+            throw e;
+        }
+    }
+
+    /** Removes the run's directory. Programs should have ended before. */
+    @Override
+    public void close() {
+        shell.close();
+    }
+
+    /** A program on the host. */
+    public final class Program implements AutoCloseable {
+        private final HostShell own;
+        private final Process process;
+
+        private Program(HostShell own, Process process) {
+            this.own = own;
+            this.process = process;
+        }
+
+        /** The local process whose streams lead to the program, such as {@code ssh}. */
+        public Process process() {
+            return process;
+        }
+
+        /** See {@link HostShell#lastError}. */
+        public String lastError() {
+            return own.lastError();
+        }
+
+        /** Sends SIGKILL on the host, since killing {@code ssh} would leave the program time to close its files. */
+        public void kill() throws IOException {
+            try {
+                if (process.isAlive()) {
+                    shell.run("kill -9 " + own.pid());
+                }
+            } finally {
+                own.close();
+            }
+        }
+
+        /** Ends the program's input, and blocks until it is gone. */
+        @Override
+        public void close() {
+            own.close();
+        }
+    }
+}

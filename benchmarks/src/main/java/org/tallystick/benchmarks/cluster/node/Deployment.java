@@ -1,0 +1,118 @@
+package org.tallystick.benchmarks.cluster.node;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.cluster.delay.Namespaces;
+import org.tallystick.benchmarks.cluster.host.Host;
+import org.tallystick.benchmarks.cluster.host.HostSession;
+import org.tallystick.benchmarks.cluster.host.ProgramJars;
+import org.tallystick.crypto.SignatureProvider;
+
+/** The nodes of a cluster on hosts, with all that they need there. Namespaces are hosts like any other. */
+final class Deployment implements AutoCloseable {
+    private final List<HostSession> sessions = new ArrayList<>();
+    private final List<HostedSite> sites = new ArrayList<>();
+    private final Placement placement;
+    private Optional<Namespaces> namespaces = Optional.empty();
+    private List<Host> hosts = List.of();
+
+    private Deployment(Placement placement) {
+        this.placement = placement;
+    }
+
+    /** Sends the program and the cluster's files to each host; starts no node. Leaves nothing behind if it fails. */
+    static Deployment open(Placement placement, ClusterSetup setup, SignatureProvider crypto) throws IOException {
+        Deployment deployment = new Deployment(placement);
+        try {
+            deployment.deploy(setup, crypto);
+            return deployment;
+        } catch (IOException | RuntimeException e) {
+            deployment.close();
+            throw e;
+        }
+    }
+
+    private void deploy(ClusterSetup setup, SignatureProvider crypto) throws IOException {
+        List<Path> files = filesOf(setup); // before logs and namespaces add theirs
+        if (placement instanceof Placement.Delayed delayed) {
+            Path scratch = setup.directory().resolve("namespaces");
+            namespaces = Optional.of(
+                    Namespaces.open(delayed.network(), setup.cluster().size(), scratch));
+            hosts = namespaces.get().hosts();
+        } else {
+            hosts = ((Placement.OnHosts) placement).hosts();
+        }
+        String addresses = hosts.stream().map(Host::toString).collect(Collectors.joining(","));
+        ProgramJars jars = ProgramJars.ofThisJvm();
+        for (int node = 0; node < hosts.size(); node++) {
+            Redirect log = Redirect.appendTo(setup.log(node).toFile());
+            HostSession session = HostSession.open(hosts.get(node).command(), jars, log);
+            sessions.add(session);
+            for (Path file : files) {
+                if (isFor(node, file, setup)) {
+                    session.upload(setup.directory().relativize(file).toString(), Files.readAllBytes(file));
+                }
+            }
+            List<String> arguments = setup
+                    .command(node, crypto, Path.of(session.directory()))
+                    .jvmOptions("-D" + HostedNode.ADDRESSES + "=" + addresses)
+                    .javaArguments(session.classPath(), List.of(session.directory(), Integer.toString(node)))
+                    .stream()
+                    .filter(word -> !word.startsWith("-XX:SharedArchiveFile=")) // fits only this machine's Java
+                    .toList();
+            sites.add(new HostedSite(session, arguments));
+        }
+    }
+
+    /** Without the native libraries, which each host unpacks for its own processor. */
+    private static List<Path> filesOf(ClusterSetup setup) throws IOException {
+        try (Stream<Path> all = Files.walk(setup.directory())) {
+            return all.filter(Files::isRegularFile)
+                    .filter(file -> !file.startsWith(ClusterSetup.libraries(setup.directory())))
+                    .toList();
+        }
+    }
+
+    private static boolean isFor(int node, Path file, ClusterSetup setup) {
+        return IntStream.range(0, setup.cluster().size())
+                .noneMatch(other ->
+                        other != node && file.startsWith(setup.cluster().directory(other)));
+    }
+
+    NodeSite site(int node) {
+        return sites.get(node);
+    }
+
+    /** As named fields; the router's are those since the last call. */
+    Map<String, Object> observe() throws IOException {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("hosts", hosts.stream().map(Host::toString).toList());
+        if (placement instanceof Placement.Delayed delayed) {
+            fields.put("delay", delayed.network());
+            fields.put("router", namespaces.orElseThrow().takeStatistics());
+        }
+        return fields;
+    }
+
+    /** Stops all nodes at the same time, then removes their files and the namespaces. */
+    @Override
+    public void close() {
+        sites.stream()
+                .map(site -> CompletableFuture.runAsync(site::stop, task -> new Thread(task, "stop-node").start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        sessions.forEach(HostSession::close);
+        namespaces.ifPresent(Namespaces::close);
+    }
+}

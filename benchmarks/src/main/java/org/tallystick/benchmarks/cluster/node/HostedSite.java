@@ -1,0 +1,84 @@
+package org.tallystick.benchmarks.cluster.node;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.benchmarks.cluster.control.ControlKind;
+import org.tallystick.benchmarks.cluster.control.NodeLink;
+import org.tallystick.benchmarks.cluster.control.NodeUsage;
+import org.tallystick.benchmarks.cluster.host.HostSession;
+import org.tallystick.codec.MalformedException;
+
+/** A node on another host. It measures itself; while it does not answer, its last answer counts. */
+final class HostedSite implements NodeSite {
+    private static final Logger LOG = LoggerFactory.getLogger(HostedSite.class);
+    private static final int ANSWER_LIMIT_SECONDS = 30;
+
+    private final HostSession session;
+    private final List<String> javaArguments;
+    private volatile Optional<HostSession.Program> program = Optional.empty();
+    private volatile NodeUsage usage = new NodeUsage(Duration.ZERO, 0, 0);
+
+    HostedSite(HostSession session, List<String> javaArguments) {
+        this.session = session;
+        this.javaArguments = List.copyOf(javaArguments);
+    }
+
+    @Override
+    public Process start() throws IOException {
+        HostSession.Program started = session.startJava(javaArguments);
+        program = Optional.of(started);
+        return started.process();
+    }
+
+    @Override
+    public void kill() throws IOException {
+        usage = new NodeUsage(Duration.ZERO, 0, usage.diskBytes());
+        program.orElseThrow().kill();
+    }
+
+    /** Stops the node in good order, and blocks until it is gone. */
+    void stop() {
+        program.ifPresent(HostSession.Program::close);
+    }
+
+    @Override
+    public Duration cpu(NodeLink link) {
+        return ask(link).cpu();
+    }
+
+    @Override
+    public long residentKibibytes(NodeLink link) {
+        return ask(link).residentKibibytes();
+    }
+
+    @Override
+    public long diskBytes(NodeLink link) {
+        return ask(link).diskBytes();
+    }
+
+    private NodeUsage ask(NodeLink link) {
+        try {
+            if (link != null) {
+                usage = NodeUsage.decode(
+                        link.ask(ControlKind.USAGE, new byte[0]).get(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | MalformedException e) {
+            LOG.warn("node{} has not said what it uses: {}", link.node() + 1, e.toString());
+        }
+        return usage;
+    }
+
+    @Override
+    public String lastWords() {
+        return program.map(HostSession.Program::lastError).orElse("");
+    }
+}

@@ -1,0 +1,29 @@
+package org.tallystick.benchmarks.cluster.node;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.tallystick.benchmarks.cluster.control.NodeLink;
+
+/**
+ * Where the processes of one node run, one after another. Methods may block. Those that measure get the link to the node, or
+ * null while it is not open.
+ */
+interface NodeSite {
+    /** Starts a process whose standard input and output lead to a {@link ClusterNode}; does not wait until that is open. */
+    Process start() throws IOException;
+
+    /** Ends the node with SIGKILL, and blocks until it is gone. */
+    void kill() throws IOException;
+
+    /** Processor time of the present process; zero if there is none. */
+    Duration cpu(NodeLink link);
+
+    /** Resident memory of the present process; zero if there is none. */
+    long residentKibibytes(NodeLink link);
+
+    /** The size of the node's store. */
+    long diskBytes(NodeLink link) throws IOException;
+
+    /** The last line that the latest process wrote to its error output, or nothing. */
+    String lastWords();
+}

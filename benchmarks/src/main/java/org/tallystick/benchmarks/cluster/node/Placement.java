@@ -1,0 +1,27 @@
+package org.tallystick.benchmarks.cluster.node;
+
+import java.util.List;
+import org.tallystick.benchmarks.cluster.host.Host;
+import org.tallystick.testkit.sim.ScenarioText;
+
+/** Where the nodes of a cluster run. */
+public sealed interface Placement {
+    /** On this machine, connected by its loopback interface. */
+    record Loopback() implements Placement {}
+
+    /** On this machine, in network namespaces with the delays of a simulated network, such as {@code wan}. */
+    record Delayed(String network) implements Placement {
+        /** Rejects a network that the simulator does not know. */
+        public Delayed {
+            ScenarioText.profile(network);
+        }
+    }
+
+    /** On other machines, one for each node. */
+    record OnHosts(List<Host> hosts) implements Placement {
+        /** Copies the list. */
+        public OnHosts {
+            hosts = List.copyOf(hosts);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.tallystick.benchmarks.lab;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.benchmarks.Bench;
+import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.Json;
+
+/**
+ * A manifest as a run of the cluster command. Without hosts, a network other than loopback is made of namespaces.
+ *
+ * @param hostOptions {@code --hosts} and {@code --load-on}, as far as they were given
+ * @param warmup empty for the default of the cluster command
+ */
+record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> warmup) {
+    /** The exit status of the cluster command, and the figures after the manifest; only the manifest if it could not run. */
+    record Result(int status, Map<String, Object> figures) {}
+
+    RealRun {
+        hostOptions = List.copyOf(hostOptions);
+        manifest.profile();
+        String faults = manifest.faults();
+        if (!faults.isEmpty() && (!faults.startsWith("crash") || faults.contains(","))) {
+            throw new IllegalArgumentException("of the faults only crash can be made real, not " + faults);
+        }
+    }
+
+    /** The options of the cluster command. */
+    List<String> options() {
+        List<String> options = new ArrayList<>(List.of("--nodes", Integer.toString(manifest.validators())));
+        if (!manifest.engine().equals("bft")) {
+            options.addAll(List.of("--engine", manifest.engine()));
+        }
+        int clients = manifest.load().clients();
+        options.addAll(List.of("--clients", Integer.toString(clients)));
+        options.addAll(List.of("--accounts", Integer.toString(Math.max(2, clients))));
+        warmup.ifPresent(time -> options.addAll(List.of("--warmup", time)));
+        options.addAll(List.of("--duration", Math.max(1, manifest.lasting() / 1_000_000_000) + "s"));
+        options.addAll(List.of("--seed", Long.toString(manifest.seed())));
+        if (!manifest.faults().isEmpty()) {
+            options.add("--chaos");
+        }
+        if (!isLoopback() && hostOptions.stream().noneMatch(option -> option.startsWith("--hosts"))) {
+            options.addAll(List.of("--delay", manifest.network()));
+        }
+        options.addAll(hostOptions);
+        return options;
+    }
+
+    private boolean isLoopback() {
+        return manifest.network().equals("loopback");
+    }
+
+    Result run(PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
+        String command = String.join(" ", ClusterSeries.COMMAND) + " " + String.join(" ", options());
+        out.println(command);
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("manifest", manifest.text());
+        figures.put("manifest_hash", manifest.hash());
+        figures.put("command", command);
+        Path report = Files.createTempFile("cluster", ".json");
+        try {
+            int status = execute(report, out, err);
+            if (Files.size(report) > 0) {
+                figures.putAll(Json.read(report));
+            }
+            return new Result(status, figures);
+        } finally {
+            Files.delete(report);
+        }
+    }
+
+    /** The script prepares a quick start for nodes beside it. Nodes on hosts cannot use that, and a pod has no script. */
+    private int execute(Path report, PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
+        boolean withScript = isLoopback() && hostOptions.isEmpty();
+        List<String> words = new ArrayList<>(withScript ? ClusterSeries.COMMAND : List.of("cluster"));
+        words.addAll(options());
+        words.addAll(List.of("--json", report.toString()));
+        if (!withScript) {
+            return Bench.execute(out, err, words.toArray(String[]::new));
+        }
+        return new ProcessBuilder(words)
+                .directory(Checkout.root().toFile())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+}

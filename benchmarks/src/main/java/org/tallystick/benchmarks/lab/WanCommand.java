@@ -1,0 +1,108 @@
+package org.tallystick.benchmarks.lab;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Tests the simulator against reality: each manifest runs in both, and {@link WanComparison} judges. */
+@Command(
+        name = "wan",
+        sortOptions = false,
+        description = {
+            "Sets real nodes behind delays beside the simulator's prediction.",
+            "The nodes run in network namespaces of Linux. Exits with 1 if the median time to a receipt or the throughput"
+                    + " is more than 15 %% from the prediction."
+        })
+final class WanCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            split = ",",
+            defaultValue = "4,10",
+            description = "Numbers of validators. Default: ${DEFAULT-VALUE}.")
+    private List<Integer> validators;
+
+    @Option(
+            names = "--network",
+            paramLabel = "NETWORK",
+            defaultValue = "wan",
+            description = "Either wan, or uniform:MIN+EXTRA in nanoseconds. Default: ${DEFAULT-VALUE}.")
+    private String network;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "C",
+            defaultValue = "20",
+            description = "Clients that send without a pause; best a multiple of each N. Default: ${DEFAULT-VALUE}.")
+    private int clients;
+
+    @Option(
+            names = "--warmup",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            description = "Load on the real nodes that is not counted. Default: 30s.")
+    private Duration warmup;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            defaultValue = "40s",
+            description = "Load that is counted, in each run. Default: 40s.")
+    private Duration lasting;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed of all randomness. Default: ${DEFAULT-VALUE}.")
+    private long seed;
+
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory for wan.svg and wan.json.")
+    private Path directory;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        List<RealRun> runs = validators.stream().map(this::plan).toList();
+        Files.createDirectories(directory);
+        WanComparison comparison = new WanComparison();
+        for (RealRun run : runs) {
+            RealRun.Result real = run.run(out, spec.commandLine().getErr());
+            if (real.status() != ExitStatus.PASSED) {
+                return real.status();
+            }
+            LabMeasurement simulated = LabMeasurement.of(run.manifest());
+            if (!simulated.isGood()) {
+                simulated.violations().forEach(out::println);
+                return ExitStatus.FAILED;
+            }
+            comparison.add(simulated.figures(), real.figures());
+            Json.write(directory.resolve("wan.json"), comparison.fields());
+            Files.writeString(
+                    directory.resolve("wan.svg"), comparison.chart(network).svg());
+            out.println();
+        }
+        comparison.lines().forEach(out::println);
+        return ExitStatus.of(comparison.agrees());
+    }
+
+    private RealRun plan(int count) {
+        Manifest manifest =
+                new Manifest("bft", count, network, "", new LoadSpec(clients, 0), seed, lasting.toNanos(), 0);
+        return new RealRun(manifest, List.of(), Optional.of(warmup.toMillis() + "ms"));
+    }
+}
