@@ -17,7 +17,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.KitOperations.EntryView;
 import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ShowChange;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.KitOperations.Visibility;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
@@ -39,6 +43,10 @@ class OversightTest {
 
     record FileDiagnosis() implements Operation.Write<Hash> {}
 
+    record Payslip(String name) {}
+
+    record DraftPayslip() implements Operation.Write<Orders.Draft> {}
+
     /** Officers oversee the expenses. Auditors work in the ward, which only doctors oversee. */
     private static final class Clinic extends Application {
         @Override
@@ -57,6 +65,7 @@ class OversightTest {
                         (file, request) -> request.file(Edit.create(new ClinicExpense("ink")))
                                 .id());
             });
+            definePayslips(clinic);
             clinic.department(List.of("doctor", "auditor"), () -> {
                 clinic.keep(Kind.of(Diagnosis.class));
                 clinic.write(
@@ -65,6 +74,21 @@ class OversightTest {
                         (file, request) ->
                                 request.file(Edit.create(new Diagnosis("flu"))).id());
             });
+        }
+
+        private static void definePayslips(Definition clinic) {
+            OrderKind pay = OrderKind.of("pay", "officer")
+                    .notes(order -> order.adoptions(Payslip.class).stream()
+                            .map(slip ->
+                                    Note.of("pays", "name", slip.after().value().name()))
+                            .toList());
+            clinic.keep(Kind.of(Payslip.class).guarded().searchedBy(slip -> List.of(slip.name())));
+            clinic.order(pay);
+            clinic.write(
+                    DraftPayslip.class,
+                    Access.staff("officer"),
+                    (draft, request) -> request.prepare(
+                            pay, clinic.kit().dossiers().adoption(request.draft(Edit.create(new Payslip("Jansen"))))));
         }
     }
 
@@ -92,6 +116,14 @@ class OversightTest {
                 .resultOrThrow();
     }
 
+    private ApplicationClient madeUpOfficer() {
+        ApplicationClient madeUp = fixture.stranger(0);
+        asSignInKey(
+                new ApprovalsContract.Enrol("clinic", madeUp.account(), KitFixture.person("ghost")),
+                grant("officer", madeUp));
+        return madeUp;
+    }
+
     @Test
     void workInOneDepartmentAndOversightOfAnotherDoNotAddUp() {
         ApplicationClient both = fixture.staff(0, "anna", "officer");
@@ -110,12 +142,23 @@ class OversightTest {
     void aPersonWhomTheSignInKeyMakesUpReadsNoPrivateDossier() {
         ApplicationClient officer = fixture.staff(0, "bram", "officer");
         Hash expense = officer.call(new FileExpense());
-        ApplicationClient madeUp = fixture.stranger(0);
-        asSignInKey(
-                new ApprovalsContract.Enrol("clinic", madeUp.account(), KitFixture.person("ghost")),
-                grant("officer", madeUp));
+        ApplicationClient madeUp = madeUpOfficer();
 
         assertRefused("NotConfirmed", () -> madeUp.call(new ShowChange(expense, 1)));
         assertThat(officer.call(new ShowChange(expense, 1)).visibility()).isEqualTo(Visibility.SHOWN);
+    }
+
+    @Test
+    void anOrderShowsNoPrivateDossierToAMadeUpPerson() {
+        ApplicationClient officer = fixture.staff(0, "carla", "officer");
+        Hash order = officer.call(new DraftPayslip()).draftOrder();
+        ApplicationClient madeUp = madeUpOfficer();
+
+        assertThat(madeUp.call(ShowSteps.of(order, 0)).toString())
+                .contains("PRIVATE")
+                .doesNotContain("Jansen");
+        assertThat(madeUp.call(new ShowOrder(order)).notes()).containsExactly(Note.warning("NotesWithheld"));
+        assertThat(officer.call(ShowSteps.of(order, 0)).toString()).contains("Jansen");
+        assertThat(officer.call(new ShowOrder(order)).notes()).containsExactly(Note.of("pays", "name", "Jansen"));
     }
 }

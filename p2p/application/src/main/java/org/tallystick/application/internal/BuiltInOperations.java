@@ -2,6 +2,7 @@ package org.tallystick.application.internal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.tallystick.application.Access;
 import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.HeadOf;
@@ -43,7 +44,7 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         Access readers = oversight.or(signatories);
         OrderStore orders = kit.ordersOf(kit.responsible());
         VersionChanges changes = new VersionChanges(kit.catalogue(), kit.reader(), kit.seen());
-        OrderViews views = new OrderViews(kit, orders, changes);
+        Function<Request, OrderViews> views = request -> new OrderViews(kit, orders, changes, isConfirmed(request));
         AuditLists lists = new AuditLists(kit, kit.lists(), orders);
 
         // No write can be signed without this, so it has no limit that strangers could use up. It costs one query.
@@ -53,15 +54,15 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         blueprint.read(OrderStanding.class, readers, (asked, request) -> overseen(asked.order(), request));
         blueprint.read(ShowOrder.class, readers, (asked, request) -> {
             overseen(asked.order(), request);
-            return views.show(asked);
+            return views.apply(request).show(asked);
         });
         blueprint.read(ShowSteps.class, readers, (asked, request) -> {
             overseen(asked.order(), request);
-            return views.steps(asked);
+            return views.apply(request).steps(asked);
         });
         blueprint.read(OrderCalls.class, readers, (asked, request) -> {
             overseen(asked.order(), request);
-            return views.calls(asked);
+            return views.apply(request).calls(asked);
         });
         blueprint.read(ListJournal.class, oversight, (asked, request) -> lists.journal(asked, hiddenFrom(request)));
         blueprint.read(ShowChange.class, oversight, (asked, request) -> change(changes, asked, request));
@@ -105,16 +106,20 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
     }
 
     /** The sign-in key can make up a person with any role, so a private dossier shows only on a confirmed device. */
+    private boolean isConfirmed(Request request) {
+        return kit.query(new IsConfirmed(kit.organisation(), request.caller()));
+    }
+
     private VersionChange change(VersionChanges changes, ShowChange asked, Request request) {
         DossierId dossier = new DossierId(kit.responsible(), asked.dossier());
-        VersionChange change =
-                changes.of(new VersionId(dossier, asked.version())).orElseThrow(() -> Operation.refusal("NotFound"));
+        VersionChange change = changes.of(new VersionId(dossier, asked.version()), /* showsPrivate= */ true)
+                .orElseThrow(() -> Operation.refusal("NotFound"));
         Operation.require(
                 change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
         Operation.require(
                 change.visibility() != Visibility.SHOWN
                         || kit.query(new HeadOf(dossier)).orElseThrow().shelf().isListed()
-                        || kit.query(new IsConfirmed(kit.organisation(), request.caller())),
+                        || isConfirmed(request),
                 "NotConfirmed");
         return change;
     }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,8 +36,12 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
 
-/** Shows an order. All of it is derived from the calls that were checked against its hash. */
-record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
+/**
+ * Shows an order to one reader. All of it is derived from the calls that were checked against its hash.
+ *
+ * @param showsPrivate whether the reader may see what private dossiers hold
+ */
+record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boolean showsPrivate) {
     private static final Logger LOG = LoggerFactory.getLogger(OrderViews.class);
     private static final int STEPS_PER_PAGE = 50;
     private static final int CALL_BYTES_PER_PAGE = 1 << 19;
@@ -68,7 +73,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
                 created,
                 adopted.size() - created,
                 fields,
-                notes(order));
+                showsPrivate ? notes(order) : notesWithoutPrivate(order));
     }
 
     /** Counting shows nobody's data, so it is not entered in the journal. */
@@ -80,6 +85,13 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
         return change.isNew()
                 ? List.of()
                 : change.fields().stream().map(Differences::fieldOf).distinct().toList();
+    }
+
+    /** The kit cannot tell which sentence has what a private dossier holds, so reading one withholds them all. */
+    private List<Note> notesWithoutPrivate(OrderContent order) {
+        Set<Hash> read = new HashSet<>();
+        List<Note> notes = kit.seen().into(read, () -> notes(order));
+        return read.isEmpty() ? notes : List.of(Note.warning("NotesWithheld"));
     }
 
     /** A fault in the application's sentences must neither hide the order nor pass for "no warnings". */
@@ -138,7 +150,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
     }
 
     private Optional<VersionChange> changeOf(OrderContent order, Part call) {
-        return order.as(call, Adopt.class).flatMap(adopt -> changes.of(adopt.version()));
+        return order.as(call, Adopt.class).flatMap(adopt -> changes.of(adopt.version(), showsPrivate));
     }
 
     private FailureView viewOf(StepFailure failure) {

@@ -10,15 +10,21 @@ import org.tallystick.application.KitOperations.Visibility;
 
 /** Derives before and after of a version from the dossier's own versions, so that both are erased with it. */
 record VersionChanges(Catalogue catalogue, VersionReader reader, SeenDossiers seen) {
-    /** Empty if the ledger has no such version. */
-    Optional<VersionChange> of(VersionId id) {
+    /**
+     * Empty if the ledger has no such version.
+     *
+     * @param showsPrivate false leaves out the content of all dossiers that are not listed
+     */
+    Optional<VersionChange> of(VersionId id, boolean showsPrivate) {
         return id.number() < 1
                 ? Optional.empty()
-                : reader.status(id.dossier(), id.number()).map(this::of);
+                : reader.status(id.dossier(), id.number()).map(status -> of(status, showsPrivate));
     }
 
-    private VersionChange of(VersionStatus status) {
-        Optional<Record> after = reader.read(status).map(Version::value);
+    private VersionChange of(VersionStatus status, boolean showsPrivate) {
+        Optional<Record> after = showsPrivate || status.head().shelf().isListed()
+                ? reader.read(status).map(Version::value)
+                : Optional.empty();
         Optional<Record> before = after.isEmpty() || status.stored().base() == 0
                 ? Optional.empty()
                 : reader.status(status.id().dossier(), status.stored().base())

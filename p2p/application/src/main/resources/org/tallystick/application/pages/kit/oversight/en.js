@@ -58,7 +58,7 @@ export default {
   'change.file': 'File',
   'change.new': 'New',
   'change.changed': 'Changed',
-  'change.PRIVATE': 'Only the organisation itself can read what this file holds.',
+  'change.PRIVATE': 'Only the organisation itself can read what this file holds, in a confirmed browser.',
   'change.ERASED': 'What this file held has been erased.',
 
   'stage.DRAFT': 'This is a draft. It has not been approved, and does not count.',
@@ -100,5 +100,7 @@ export default {
   'operation.ShowOrder': 'Opened an order',
   'operation.ShowSteps': 'Read the steps of an order',
   'operation.ShowChange': 'Looked at a change',
+  'note.NotesWithheld':
+    'The remarks on this order rest on private files. They show once two colleagues have confirmed this browser.',
   'note.NotesUnavailable': 'The usual checks of this order could not be made. Look at it with extra care.',
 };

@@ -58,7 +58,7 @@ export default {
   'change.file': 'Dossier',
   'change.new': 'Nieuw',
   'change.changed': 'Gewijzigd',
-  'change.PRIVATE': 'Alleen de organisatie zelf kan lezen wat in dit dossier staat.',
+  'change.PRIVATE': 'Alleen de organisatie zelf kan lezen wat in dit dossier staat, in een bevestigde browser.',
   'change.ERASED': 'Wat in dit dossier stond, is gewist.',
 
   'stage.DRAFT': 'Dit is een concept. Het is niet goedgekeurd, en geldt niet.',
@@ -100,5 +100,7 @@ export default {
   'operation.ShowOrder': 'Opdracht geopend',
   'operation.ShowSteps': 'Stappen van een opdracht gelezen',
   'operation.ShowChange': 'Wijziging bekeken',
+  'note.NotesWithheld':
+    'De opmerkingen bij deze opdracht berusten op besloten dossiers. U ziet ze zodra twee collega’s deze browser hebben bevestigd.',
   'note.NotesUnavailable': 'De gewone controles van deze opdracht zijn niet gelukt. Bekijk haar extra goed.',
 };
