@@ -123,7 +123,7 @@ final class StatementIntake {
             return new Match(reference, ReportOutcome.UNKNOWN_NUMBER);
         }
         int attempt = payable.get().settled().orElseThrow().row().attempt();
-        boolean isOld = transfer.cents() < 0 && first.attempt() != 0 && first.attempt() != attempt;
+        boolean isOld = transfer.cents() < 0 && first.attempt() != 0 && first.attempt() < attempt;
         return new Match(reference, note(transfer, payable.get(), transfer.cents(), isOld));
     }
 
@@ -216,13 +216,13 @@ final class StatementIntake {
         Hash mark = markOf(transfer, payable, repeat);
         if (payments.under(mark).isPresent()) {
             return ReportOutcome.DUPLICATE;
+        } else if (transfer.cents() < 0
+                && !transfer.creditorAccount().isEmpty()
+                && !mayGet(payable, transfer.creditorAccount(), isOfOldFile)) {
+            return ReportOutcome.WRONG_ACCOUNT;
         } else if (isOfOldFile) {
             ReportOutcome outcome = payments.add(mark, payable, cents, transfer.day());
             return outcome.needsAttention() ? outcome : ReportOutcome.OLD_FILE;
-        } else if (transfer.cents() < 0
-                && !transfer.creditorAccount().isEmpty()
-                && !mayGet(payable, transfer.creditorAccount())) {
-            return ReportOutcome.WRONG_ACCOUNT;
         } else if (cents > 0 && cents < payments.open(payable) && isFromStranger(transfer, payable)) {
             return ReportOutcome.PART_OF_STRANGER;
         }
@@ -234,9 +234,10 @@ final class StatementIntake {
         return !account.isEmpty() && !books.hasAccount(payable.due().otherThan(books.party()), account);
     }
 
-    private boolean mayGet(Payable payable, String account) {
+    /** The ledger has the approved account only for the last attempt. An earlier one went to some account of the payee. */
+    private boolean mayGet(Payable payable, String account, boolean isOfOldFile) {
         return payable.settled()
-                .filter(settled -> settled.plan().payer().equals(books.party()))
+                .filter(settled -> !isOfOldFile && settled.plan().payer().equals(books.party()))
                 .map(settled -> books.accountOf(
                                 settled.plan().payee(), settled.plan().profile())
                         .equals(account))

@@ -13,6 +13,8 @@ import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
@@ -145,6 +147,19 @@ class TransferFilesTest extends BooksOnBench {
     void aFileThatWasAlteredShowsInTheStatement() {
         town.carryOut(payAll());
         String altered = new String(fetch(town, 1), StandardCharsets.UTF_8).replace(ibanOf(neighbour), NEW_IBAN);
+        upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
+        assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anAlteredFileDoesNotPassForAReplacedOne(int claimedAttempt) {
+        town.carryOut(payAll());
+        town.carryOut(new PrepareUndo(referenceOf(town)));
+        String altered = new String(fetch(town, 1), StandardCharsets.UTF_8)
+                .replace(ibanOf(neighbour), NEW_IBAN)
+                .replace(referenceOf(town) + "-2<", referenceOf(town) + "-" + claimedAttempt + "<");
         upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
         assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
         assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
