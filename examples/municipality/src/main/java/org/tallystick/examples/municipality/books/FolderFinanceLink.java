@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.examples.municipality.TownDisk;
@@ -59,6 +60,9 @@ final class FolderFinanceLink implements FinanceLink {
     private final Path own;
     private final InstantSource clock;
     private final Consumer<Moment> observer;
+
+    /** The files of the last reading, by id. A name in another encoding than the node's cannot be made again from its id. */
+    private final Map<String, Path> lastRead = new ConcurrentHashMap<>();
 
     /**
      * @param clock the one by which files are dated
@@ -120,12 +124,15 @@ final class FolderFinanceLink implements FinanceLink {
         requireMounted();
         try (Stream<Path> listed = Files.list(incoming)) {
             List<FinanceReport> reports = new ArrayList<>();
+            lastRead.clear();
             for (Path file : listed.filter(FolderFinanceLink::isReport)
                     .limit(MAX_LISTED)
                     .sorted()
                     .toList()) {
                 if (reports.size() < MAX_REPORTS) {
-                    read(file).ifPresent(reports::add);
+                    read(file)
+                            .filter(report -> lastRead.putIfAbsent(report.id(), file.getFileName()) == null)
+                            .ifPresent(reports::add);
                 }
             }
             return reports;
@@ -162,15 +169,19 @@ final class FolderFinanceLink implements FinanceLink {
             Path hidden = made(own).resolve("answer");
             for (Answer answer : answers) {
                 write(hidden, LinkJson.write(answer));
-                Files.move(hidden, made(answered).resolve(answer.id() + JSON), ATOMIC_MOVE);
+                Files.move(hidden, made(answered).resolve(fileNameOf(answer)), ATOMIC_MOVE);
             }
             TownDisk.syncNames(made(answered));
             for (Answer answer : answers) {
-                Files.deleteIfExists(incoming.resolve(answer.id() + JSON));
+                Files.deleteIfExists(incoming.resolve(fileNameOf(answer)));
             }
         } catch (IOException e) {
             throw new LinkFault(Kind.FOLDER_FAILS);
         }
+    }
+
+    private Path fileNameOf(Answer answer) {
+        return lastRead.computeIfAbsent(answer.id(), id -> Path.of(id + JSON));
     }
 
     /** The node never makes these two, so it never fills the empty directory under a share that is not mounted. */

@@ -7,6 +7,7 @@ import static org.tallystick.examples.municipality.books.SampleParcels.key;
 import static org.tallystick.examples.municipality.books.SampleParcels.numbered;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -158,5 +161,19 @@ class FolderFinanceLinkTest {
         Files.createSymbolicLink(
                 folder.resolve("incoming/link.json"), Files.writeString(root.resolve("secret"), BOOKED));
         assertThat(link().reports()).containsExactly(new Garbled("huge"), new Garbled("old"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNameInAnotherEncodingIsAnsweredAndHoldsUpNoReport() throws Exception {
+        Files.writeString(Path.of(URI.create(folder.resolve("incoming").toUri() + "caf%E9.json")), BOOKED);
+        report("d.json", BOOKED, 0);
+        FolderFinanceLink link = link();
+
+        link.answer(link.reports().stream()
+                .map(report -> new Answer(report.id(), ReportOutcome.UNREADABLE))
+                .toList());
+
+        assertThat(link.reports()).isEmpty();
     }
 }
