@@ -38,7 +38,7 @@ public enum FindingRule {
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */
     PAYOUT_RETURNED,
-    /** Only an officer who also fetched the payment file has uploaded a statement with these debits. */
+    /** One officer alone has uploaded these debits, and also fetched the payment file; or nobody has fetched it. */
     DEBIT_UNCONFIRMED,
     /** Payouts have had no debit for long. */
     PAYOUT_NOT_DEBITED,

@@ -25,7 +25,10 @@ public record DebitWitnesses(Town town) {
     /** An officer has uploaded a statement that shows the debit of a payout. */
     public record Testimony(String reference, Hash person, Instant at) {}
 
-    /** The debits of a period that only one officer has shown, who also fetched its payment file. */
+    /**
+     * The debits of a period that only one officer has shown, who also fetched its payment file. If nobody has fetched it, any
+     * officer may have written one from the period's screen.
+     */
     public List<Testimony> unconfirmed(long period) {
         Stream<Testimony> first =
                 BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream().flatMap(this::testimoniesOf);
@@ -48,7 +51,7 @@ public record DebitWitnesses(Town town) {
         return all.collect(Collectors.groupingBy(Testimony::reference)).values().stream()
                 .filter(same -> same.stream().map(Testimony::person).distinct().count() == 1)
                 .map(same -> same.get(0))
-                .filter(only -> fetchers.contains(only.person()))
+                .filter(only -> fetchers.isEmpty() || fetchers.contains(only.person()))
                 .toList();
     }
 

@@ -33,4 +33,10 @@ class DebitWitnessesTest {
         assertThat(unconfirmed(shown("A", fetcher), shown("B", fetcher), shown("A", colleague), shown("C", colleague)))
                 .containsExactly(shown("B", fetcher));
     }
+
+    @Test
+    void anOfficerWhoWritesTheFileByHandIsNoWitnessEither() {
+        Stream<Testimony> all = Stream.of(shown("A", colleague), shown("B", colleague), shown("B", fetcher));
+        assertThat(DebitWitnesses.unconfirmed(all, Set.of())).containsExactly(shown("A", colleague));
+    }
 }

@@ -75,7 +75,7 @@ export default {
   'advice.PAYOUT_RETURNED': 'The amount is owed again. Check with the bank that the town really has it.',
   'rule.DEBIT_UNCONFIRMED': 'Debits on the word of one officer',
   'advice.DEBIT_UNCONFIRMED':
-    'Who fetched the payment file also brought the statement. Have a colleague get it from the bank and upload it.',
+    'Who fetched the payment file also brought the statement, or nobody fetched it. Have a colleague get it from the bank and upload it.',
   'rule.RULES_NOT_APPLIED': 'Some rules could not be applied',
   'advice.RULES_NOT_APPLIED': 'A list may have been flooded on purpose. The log of your node says more.',
   'rule.PAYOUT_NOT_DEBITED': 'Payouts without a debit',

@@ -86,7 +86,7 @@ export default {
   'advice.PAYOUT_RETURNED': 'Het bedrag is opnieuw verschuldigd. Ga bij de bank na of de gemeente het echt heeft.',
   'rule.DEBIT_UNCONFIRMED': 'Afschrijvingen op het woord van één medewerker',
   'advice.DEBIT_UNCONFIRMED':
-    'Wie het betaalbestand ophaalde, bracht ook het afschrift. Laat een collega het bij de bank halen en inlezen.',
+    'Wie het betaalbestand ophaalde, bracht ook het afschrift, of niemand haalde het op. Laat een collega het afschrift bij de bank halen en inlezen.',
   'rule.RULES_NOT_APPLIED': 'Sommige regels konden niet worden toegepast',
   'advice.RULES_NOT_APPLIED': 'Misschien is een lijst met opzet overspoeld. Het logbestand van uw node zegt meer.',
   'rule.PAYOUT_NOT_DEBITED': 'Uitbetalingen zonder afschrijving',
