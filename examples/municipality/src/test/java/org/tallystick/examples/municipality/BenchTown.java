@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.api.RevertedException;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Mandate;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
@@ -219,6 +220,11 @@ public final class BenchTown {
     /** The service goes on with a new key, and without the old one. */
     public void loseSecrets() {
         kit.loseSecrets();
+    }
+
+    /** Acts as the service, past all operations. */
+    public Clerk clerk() {
+        return service.clerk();
     }
 
     /** Runs each repeated task of the service once. */

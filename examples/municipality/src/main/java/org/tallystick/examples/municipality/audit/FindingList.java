@@ -134,7 +134,16 @@ record FindingList(Town town) {
                 .naming(complaint.involved().stream());
     }
 
+    /** The audited service files the names. One that cannot be read must not hide the finding. */
     private ShownFinding shown(AuditFinding finding) {
+        try {
+            return named(finding);
+        } catch (IllegalStateException unreadable) {
+            return new ShownFinding(finding, List.of(), List.of(), List.of());
+        }
+    }
+
+    private ShownFinding named(AuditFinding finding) {
         AuditNames names = new AuditNames(town);
         return new ShownFinding(
                 finding,

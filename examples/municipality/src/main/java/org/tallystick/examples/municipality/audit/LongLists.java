@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Lists;
 import org.tallystick.application.Lists.RowMapper;
 
@@ -36,7 +37,9 @@ final class LongLists {
     static List<AuditFinding> apply(Supplier<List<AuditFinding>> rules, Instant at) {
         try {
             return rules.get();
-        } catch (IllegalStateException e) {
+        } catch (LedgerBusyException e) {
+            throw e;
+        } catch (RuntimeException e) { // the audited service files the dossiers, and may make one that fits nothing
             LOG.log(System.Logger.Level.WARNING, "some of the auditor's rules cannot be applied", e);
             return List.of(AuditFinding.of(FindingRule.RULES_NOT_APPLIED, at));
         }
