@@ -110,7 +110,8 @@ record EntryMatcher(Iban account, TransferIndex index) {
                 ? Stream.of(detail.creditorAccount())
                 : Stream.of(detail.creditorAccount(), detail.debtorAccount())
                         .filter(party -> !party.equals(account.value()));
-        return parties.anyMatch(party -> !party.isEmpty() && !party.equals(transfer.iban()));
+        return !transfer.iban().isEmpty()
+                && parties.anyMatch(party -> !party.isEmpty() && !party.equals(transfer.iban()));
     }
 
     private static Conclusion direction(Entry entry, Detail detail) {

@@ -33,6 +33,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
      * A transfer that was put into a payment file, and what is known about it.
      *
      * @param fileId the id of its {@link PaymentFile}; pass all transfers of a file or none
+     * @param iban empty if the caller does not know it; any account then fits, and all else is still compared
      * @param cancelled it was rejected or withdrawn, and the bank should never debit it
      */
     public record Ordered(

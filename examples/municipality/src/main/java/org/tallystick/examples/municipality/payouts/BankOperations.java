@@ -58,7 +58,8 @@ public final class BankOperations {
     /**
      * Something in which the bank and the town differ.
      *
-     * @param matter a {@code Reconciliation.Conclusion}; or {@code NOT_SHOWN} for a payout that is booked as debited
+     * @param matter a {@code Reconciliation.Conclusion}; or {@code NOT_SHOWN} for a payout that is booked as debited,
+     *     and {@code RETURN_NOT_SHOWN} for one that is booked as returned
      */
     public record Discrepancy(String matter, Optional<PayoutRow> payout) {}
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.bank.BankStatement;
@@ -55,15 +56,15 @@ record StatementAudit(Town town) {
 
         List<Discrepancy> discrepancies = new ArrayList<>();
         findings.stream()
-                .filter(finding -> finding.conclusion().needsPerson() && !isToUnknownAccount(finding, rows))
+                .filter(finding -> finding.conclusion().needsPerson())
                 .forEach(finding -> discrepancies.add(new Discrepancy(
                         finding.conclusion().name(), Optional.ofNullable(rows.get(finding.reference())))));
-        Set<String> shown = findings.stream().map(Finding::reference).collect(Collectors.toSet());
-        rows.values().stream()
-                .filter(row -> row.settlement() == Settlement.DEBITED && !shown.contains(row.reference()))
+        notShown(rows.values(), Settlement.DEBITED, findings.stream())
                 .forEach(row -> discrepancies.add(new Discrepancy("NOT_SHOWN", Optional.of(row))));
+        notShown(rows.values(), Settlement.RETURNED, findings.stream().filter(StatementAudit::isReturn))
+                .forEach(row -> discrepancies.add(new Discrepancy("RETURN_NOT_SHOWN", Optional.of(row))));
         List<PayoutRow> debited = findings.stream()
-                .filter(finding -> finding.conclusion() == Conclusion.DEBITED || isToUnknownAccount(finding, rows))
+                .filter(finding -> finding.conclusion() == Conclusion.DEBITED)
                 .map(finding -> rows.get(finding.reference()))
                 .distinct()
                 .toList();
@@ -75,10 +76,14 @@ record StatementAudit(Town town) {
         return new StatementCheck(periods, asOrdered, debited.size() - asOrdered, discrepancies);
     }
 
-    /** The amount is right, and the account is that of a family, which this node does not know. */
-    private static boolean isToUnknownAccount(Finding finding, Map<String, PayoutRow> rows) {
-        return finding.conclusion() == Conclusion.OTHER_CREDITOR
-                && rows.get(finding.reference()).creditor().iban().isEmpty();
+    /** The payouts that the town has booked in one way, and of which there is no evidence. */
+    private static Stream<PayoutRow> notShown(Collection<PayoutRow> rows, Settlement booked, Stream<Finding> evidence) {
+        Set<String> shown = evidence.map(Finding::reference).collect(Collectors.toSet());
+        return rows.stream().filter(row -> row.settlement() == booked && !shown.contains(row.reference()));
+    }
+
+    private static boolean isReturn(Finding finding) {
+        return finding.conclusion() == Conclusion.RETURNED || finding.conclusion() == Conclusion.RETURN_WITHOUT_DEBIT;
     }
 
     private Reconciliation reconcile(Collection<PayoutRow> rows, List<BankStatement> statements) {

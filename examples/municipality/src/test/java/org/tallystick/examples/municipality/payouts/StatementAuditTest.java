@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.BenchPeople;
 import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.audit.AuditFinding;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
+import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.MadeUpBank;
@@ -23,8 +29,10 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
+import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.Discrepancy;
+import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
 import org.tallystick.examples.municipality.payouts.BankOperations.StatementCheck;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.DownloadPaymentFile;
@@ -112,6 +120,81 @@ class StatementAuditTest {
         assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL))))
                         .discrepancies())
                 .contains(new Discrepancy("NOT_SHOWN", Optional.of(payout())));
+    }
+
+    /** As the auditor's check has it: without name, account and cautions. */
+    private PayoutRow ofFamily() {
+        PayoutRow row = town.auditor(new ShowPeriod(period)).payouts().stream()
+                .filter(found -> !found.creditor().isShop())
+                .findFirst()
+                .orElseThrow();
+        return new PayoutRow(
+                row.id(),
+                row.title(),
+                row.reference(),
+                row.creditor(),
+                row.cents(),
+                row.settlement(),
+                row.order(),
+                List.of());
+    }
+
+    private void bookByHand(Settlement settlement, PayoutRow... payouts) {
+        List<PayoutId> ids = Stream.of(payouts).map(PayoutRow::id).toList();
+        town.carryOut(new SettleByHand(Optional.empty(), ids, Optional.of(settlement), "Seen at the bank"));
+    }
+
+    private List<Discrepancy> discrepanciesIn(byte[] statement) {
+        return town.auditor(new CheckStatement(blob(statement))).discrepancies();
+    }
+
+    private List<AuditFinding> findings(FindingRule rule) {
+        return town.auditor(new ListFindings(Optional.empty(), Optional.of(rule), 0)).findings().stream()
+                .map(ShownFinding::finding)
+                .toList();
+    }
+
+    @Test
+    void aMadeUpRejectionOfAFamilysPayoutShows() {
+        bookByHand(Settlement.REJECTED, ofFamily());
+        assertThat(discrepanciesIn(MadeUpBank.answer(file)))
+                .containsExactly(new Discrepancy("DEBITED_THOUGH_CANCELLED", Optional.of(ofFamily())));
+    }
+
+    @Test
+    void aSecondDebitOfAFamilysPayoutShows() {
+        String fileId = town.officer(new ShowPeriod(period)).fileId();
+        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        bank.submit(file);
+        bank.submit(
+                new String(file, StandardCharsets.UTF_8).replace(fileId, "COPY").getBytes(StandardCharsets.UTF_8));
+        assertThat(discrepanciesIn(bank.statement(Style.USUAL)))
+                .contains(new Discrepancy("DEBITED_TWICE", Optional.of(ofFamily())));
+    }
+
+    @Test
+    void aMadeUpReturnShowsAndATrueOneDoesNot() {
+        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
+        bookByHand(Settlement.RETURNED, payout(), ofFamily());
+        assertThat(discrepanciesIn(MadeUpBank.answer(file)))
+                .containsExactlyInAnyOrder(
+                        new Discrepancy("RETURN_NOT_SHOWN", Optional.of(payout())),
+                        new Discrepancy("RETURN_NOT_SHOWN", Optional.of(ofFamily())));
+
+        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        town.officer(new ShowPeriod(period))
+                .payouts()
+                .forEach(row -> bank.close(row.creditor().iban()));
+        bank.submit(file);
+        assertThat(discrepanciesIn(bank.statement(Style.USUAL))).isEmpty();
+    }
+
+    @Test
+    void oneDossierOfTheServiceHidesNoOtherFinding() {
+        bookByHand(Settlement.DEBITED, payout());
+        town.clerk().file(Edit.create(new SeenBookings(period, /* upload= */ Secrets.random(), List.of())));
+        assertThat(findings(FindingRule.SETTLED_BY_HAND)).hasSize(1);
+        assertThat(findings(FindingRule.RULES_NOT_APPLIED)).hasSize(1);
     }
 
     @Test

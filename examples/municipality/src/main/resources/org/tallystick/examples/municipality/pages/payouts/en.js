@@ -72,7 +72,9 @@ export default {
   'check.amountOnly':
     'Only the amount could be compared: {amountOnly}. For these, compare the file’s SHA-256 with that at the ' +
     'bank.',
-  'check.notShown': 'The town has booked it as paid, but this statement does not show it.',
+  'check.RETURN_NOT_SHOWN':
+    'The town has booked it as returned, but this statement shows no return. Check later ones too.',
+  'check.NOT_SHOWN': 'The town has booked it as paid, but this statement does not show it.',
   'task.title': '{count} things to look into',
   'task.title.one': 'One thing to look into',
   'task.overdue': 'after a week, {count} transfers are on no statement. Upload it, or ask the bank.',

@@ -74,7 +74,9 @@ export default {
   'check.amountOnly':
     'Alleen het bedrag was te vergelijken: {amountOnly}. Vergelijk daarvoor de SHA-256 van het bestand met die ' +
     'bij de bank.',
-  'check.notShown': 'De gemeente boekte dit als betaald, maar het staat niet op dit afschrift.',
+  'check.RETURN_NOT_SHOWN':
+    'De gemeente boekte dit als teruggekomen, maar dat staat niet op dit afschrift. Bekijk ook latere.',
+  'check.NOT_SHOWN': 'De gemeente boekte dit als betaald, maar het staat niet op dit afschrift.',
   'task.title': '{count} zaken om uit te zoeken',
   'task.title.one': 'Eén zaak om uit te zoeken',
   'task.overdue': 'na een week staan {count} betalingen op geen afschrift. Lees het in, of bel de bank.',

@@ -51,6 +51,6 @@ function outcome({ periods, asOrdered, amountOnly, discrepancies }) {
 function discrepancyLine({ matter, payout }) {
   return [
     payout && el('b', `${nameOf(payout.creditor)}, ${formatMoney(payout.cents)}: `),
-    matter === 'NOT_SHOWN' ? t('check.notShown') : wordsFor('note', `payouts.task.${matter}`),
+    matter.endsWith('NOT_SHOWN') ? t(`check.${matter}`) : wordsFor('note', `payouts.task.${matter}`),
   ];
 }
