@@ -51,6 +51,8 @@ function outcome({ periods, asOrdered, amountOnly, discrepancies }) {
 function discrepancyLine({ matter, payout }) {
   return [
     payout && el('b', `${nameOf(payout.creditor)}, ${formatMoney(payout.cents)}: `),
-    matter.endsWith('NOT_SHOWN') ? t(`check.${matter}`) : wordsFor('note', `payouts.task.${matter}`),
+    matter === 'NOT_SHOWN' || matter === 'RETURN_NOT_SHOWN'
+      ? t(`check.${matter}`)
+      : wordsFor('note', `payouts.task.${matter}`),
   ];
 }
