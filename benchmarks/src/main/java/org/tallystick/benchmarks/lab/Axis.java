@@ -2,6 +2,7 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One axis of a chart: from 0, or from a power of ten to another when it is logarithmic.
@@ -12,6 +13,9 @@ import java.util.List;
  */
 record Axis(double least, double most, boolean logarithmic) {
     private static final int TICKS = 5;
+
+    /** A little more than five powers of ten. */
+    private static final double FINE_UP_TO = 2e5;
 
     /** An axis for values from the least that is above 0 to the most. */
     static Axis of(double least, double most, boolean logarithmic) {
@@ -48,6 +52,17 @@ record Axis(double least, double most, boolean logarithmic) {
             }
         }
         return ticks;
+    }
+
+    /** The same, with twice and five times each power of ten if the axis is logarithmic and has room for them. */
+    List<Double> fineTicks() {
+        if (!logarithmic || most > least * FINE_UP_TO) {
+            return ticks();
+        }
+        return ticks().stream()
+                .flatMap(power -> Stream.of(power, 2 * power, 5 * power))
+                .filter(value -> value <= most * 1.001)
+                .toList();
     }
 
     /** The next number above that is 1, 2, 2.5, 5 or 10 times a power of ten. */

@@ -20,6 +20,11 @@ final class Chart {
     private static final int RIGHT = 200;
     private static final int TOP = 44;
     private static final int BOTTOM = 56;
+
+    /** Makes the stroke in the legend a dot, for a line of one point. */
+    private static final String DOT =
+            " stroke-linecap=\"round\" stroke-dasharray=\"0 99\" stroke-dashoffset=\"-12\" style=\"stroke-width:7\"";
+
     private static final String[] COLOURS = {
         "#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000", "#8c564b"
     };
@@ -93,7 +98,7 @@ final class Chart {
         text(svg, LEFT, 24, "start", 15, title);
         text(svg, (LEFT + WIDTH - RIGHT) / 2.0, HEIGHT - 12, "middle", 12, across);
         text(svg, LEFT, TOP - 6, "start", 11, up);
-        for (double value : y.ticks()) {
+        for (double value : inOrder ? y.fineTicks() : y.ticks()) {
             across(svg, value, "#ddd", "");
             text(svg, LEFT - 8, up(value) + 4, "end", 11, number(value));
         }
@@ -109,7 +114,8 @@ final class Chart {
         }
         for (Map.Entry<String, List<Point>> line : lines.entrySet()) {
             draw(svg, line.getKey(), inOrder ? line.getValue() : leftToRight(line.getValue()), index - limits.size());
-            legend(svg, index, colour(index - limits.size()), dashes(index - limits.size()), line.getKey());
+            String stroke = line.getValue().size() == 1 ? DOT : dashes(index - limits.size());
+            legend(svg, index, colour(index - limits.size()), stroke, line.getKey());
             index++;
         }
         return svg.append("</svg>\n").toString();

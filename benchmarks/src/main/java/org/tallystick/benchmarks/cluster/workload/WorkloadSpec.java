@@ -80,7 +80,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
 
     /** For files. */
     public String name() {
-        return isPlain() ? "p" + size : kind.id() + size + "-s" + plain(skew) + "-r" + plain(reads);
+        return kind.id() + size + "-s" + plain(skew) + "-r" + plain(reads);
     }
 
     /** For people. */
