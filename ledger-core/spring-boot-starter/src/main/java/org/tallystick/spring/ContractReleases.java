@@ -19,6 +19,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.DebugInformation;
+import org.tallystick.internal.runtime.ServiceAnswers;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.LedgerException;
@@ -108,7 +109,7 @@ final class ContractReleases implements SmartLifecycle {
             return;
         }
         try {
-            ledger.ready().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+            ServiceAnswers.join(ledger.ready(), PATIENCE);
             new ReleaseProposer(ledger, account.getObject(), codes).step();
             awaitInForce(codes);
         } catch (CompletionException | IllegalArgumentException | IllegalStateException | LedgerException e) {

@@ -2,6 +2,7 @@ package org.tallystick.internal.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,6 +23,23 @@ public final class ServiceAnswers {
             throw new LedgerException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
             throw new LedgerException("the node has not answered in " + PATIENCE.toSeconds() + " s", e);
+        }
+    }
+
+    /**
+     * As {@code answer.orTimeout(limit).join()}, but without the JDK's shared timer. Its thread never ends, and keeps the class loader
+     * of its first caller. An interrupt ends the wait, and stays set.
+     */
+    public static <T> T join(CompletableFuture<T> answer, Duration limit) {
+        try {
+            return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new CompletionException(new TimeoutException("no answer in " + limit.toMillis() + " ms"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
         }
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,5 +79,18 @@ class TownArchitectureTest {
         new TownApplication()
                 .contracts()
                 .forEach(contract -> assertThat(contract.ref().code()).isPresent());
+    }
+
+    /** The libraries have a rule for this. These modules run in a host's class loader too, which that timer's thread would keep. */
+    @Test
+    void nothingThatAHostDeploysUsesTheSharedTimerOfTheJdk() throws IOException {
+        List<Path> sources = new ArrayList<>(sourcesOfTheService());
+        for (String module : List.of("node", "spring-boot-starter")) {
+            sources.addAll(files(Path.of("../../ledger-core", module, "src/main/java"), ".java"));
+        }
+        assertThat(sources)
+                .allSatisfy(source -> assertThat(source)
+                        .content(StandardCharsets.UTF_8)
+                        .doesNotContain(".orTimeout(", ".completeOnTimeout(", "delayedExecutor("));
     }
 }

@@ -3,7 +3,6 @@ package org.tallystick.node.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
@@ -16,6 +15,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.runtime.ServiceAnswers;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
@@ -60,7 +60,7 @@ record Decisions(List<PrivateKey> governors, Duration timeout) {
     }
 
     private <T> T inTime(CompletableFuture<T> answer) {
-        return answer.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+        return ServiceAnswers.join(answer, timeout);
     }
 
     /** The deciding vote succeeds even if the decided calls revert; only an event tells. */

@@ -52,6 +52,7 @@ final class CheckoutDesk {
     private final Town town;
     private final CardScanner scanner;
     private final Checkouts checkouts = new Checkouts();
+    private final LongPolls polls = new LongPolls(PhoneCheckout.LONG_POLL);
     private final Tries voids = new Tries(VOIDS_A_DAY, Duration.ofDays(1));
 
     CheckoutDesk(Town town) {
@@ -80,6 +81,7 @@ final class CheckoutDesk {
         application.readLater(AwaitHolder.class, shops, this::awaitHolder);
         application.act(EndCheckout.class, shops, this::end);
 
+        application.onClose(polls);
         application.every(SWEEP_INTERVAL, clerk -> {
             checkouts.sweep(now());
             voids.sweep(now());
@@ -96,7 +98,7 @@ final class CheckoutDesk {
     private CompletableFuture<PhoneView> watch(WatchCheckout watch, Request request) {
         PhoneCheckout checkout = checkouts.ofPhone(request.caller(), watch.code(), now());
         lookAtLedger(checkout);
-        return checkout.watch(watch.seen(), now());
+        return checkout.watch(watch.seen(), now(), polls);
     }
 
     private void answer(AnswerTill answer, Request request) {
@@ -146,7 +148,7 @@ final class CheckoutDesk {
     private CompletableFuture<TillView> awaitHolder(AwaitHolder await, Request request) {
         return checkouts
                 .askedBy(request.caller(), await.code())
-                .map(PhoneCheckout::awaitAnswer)
+                .map(checkout -> checkout.awaitAnswer(polls))
                 .orElseGet(() -> CompletableFuture.completedFuture(new TillView(Stage.ENDED, Optional.empty())));
     }
 

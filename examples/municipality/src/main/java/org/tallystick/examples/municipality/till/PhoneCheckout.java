@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
@@ -157,24 +156,23 @@ final class PhoneCheckout {
     }
 
     /** The phone's view, once the stage is another or the poll is over. Keeps the code alive. */
-    synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now) {
+    synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now, LongPolls polls) {
         if (pass.isEmpty()) {
             until = now.plus(SILENCE);
         }
-        phoneWaits = nextPoll(phoneWaits, stage == seen);
+        phoneWaits = nextPoll(phoneWaits, stage == seen, polls);
         return phoneWaits.thenApply(woken -> phoneView());
     }
 
     /** The till's view, once the holder has answered or the poll is over. */
-    synchronized CompletableFuture<TillView> awaitAnswer() {
-        tillWaits = nextPoll(tillWaits, stage == Stage.ASKED);
+    synchronized CompletableFuture<TillView> awaitAnswer(LongPolls polls) {
+        tillWaits = nextPoll(tillWaits, stage == Stage.ASKED, polls);
         return tillWaits.thenApply(woken -> tillView());
     }
 
-    private static CompletableFuture<Void> nextPoll(CompletableFuture<Void> earlier, boolean mustWait) {
+    private static CompletableFuture<Void> nextPoll(
+            CompletableFuture<Void> earlier, boolean mustWait, LongPolls polls) {
         earlier.complete(null);
-        return mustWait
-                ? new CompletableFuture<Void>().completeOnTimeout(null, LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
-                : CompletableFuture.completedFuture(null);
+        return mustWait ? polls.begin() : CompletableFuture.completedFuture(null);
     }
 }

@@ -3,10 +3,12 @@ package org.tallystick.examples.municipality.till;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -35,6 +37,9 @@ class CheckoutsTest {
     private static final AccountId OTHER = new AccountId(Secrets.random());
     private static final ContractCodec CODEC = new Entitlement().codec();
 
+    @AutoClose
+    private final LongPolls polls = new LongPolls(Duration.ofHours(1));
+
     private final Checkouts checkouts = new Checkouts();
     private final PhoneCheckout checkout = checkouts.open(PHONE, List.of(PHONE), NOW);
     private final PhoneView shown = checkout.phoneView();
@@ -56,19 +61,19 @@ class CheckoutsTest {
 
     @Test
     void aQuestionWakesThePhoneAndAnAnswerTheTill() {
-        CompletableFuture<PhoneView> phone = checkout.watch(Stage.SHOWING, NOW);
+        CompletableFuture<PhoneView> phone = checkout.watch(Stage.SHOWING, NOW, polls);
         checkout.ask(question(80));
         assertThat(phone).isCompletedWithValueMatching(view -> view.stage() == Stage.ASKED);
 
-        CompletableFuture<TillView> till = checkout.awaitAnswer();
+        CompletableFuture<TillView> till = checkout.awaitAnswer(polls);
         checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(50), 7), NOW);
         assertThat(till).isCompletedWithValueMatching(view -> view.pass().isPresent());
     }
 
     @Test
     void eachSideHasOnePollAtATime() {
-        CompletableFuture<PhoneView> first = checkout.watch(Stage.SHOWING, NOW);
-        checkout.watch(Stage.SHOWING, NOW);
+        CompletableFuture<PhoneView> first = checkout.watch(Stage.SHOWING, NOW, polls);
+        checkout.watch(Stage.SHOWING, NOW, polls);
 
         assertThat(first).isCompleted();
     }
