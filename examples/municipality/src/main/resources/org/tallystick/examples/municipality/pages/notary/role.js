@@ -1,9 +1,9 @@
 // The notary's pages at the town. A visitor has a new key each time, so the town cannot link two visits by it.
-/** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { BuiltInTrust } from './trust.js' */
 import { Key, addAnchor, toHex } from '../../tallystick.js';
+import { redrawWhenTrustChanges } from '../common/trust-change.js';
 import { buttons, card, connectWith, disclosure, el, read, session } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
 import { drawCheck, witnessNote } from './check.js';
@@ -55,8 +55,9 @@ function services(proof, name, builtIn) {
   );
 }
 
-/** @returns {Promise<Child>} */
-async function drawCheckAtTown() {
+/** @type {Screen['draw']} */
+async function drawCheckAtTown(_, signal) {
+  redrawWhenTrustChanges(signal);
   const { genesis } = session.client;
   const builtIn = await presentTrust();
   const saveCopy = async () => {

@@ -1,0 +1,21 @@
+// A verdict must not outlast the trust by which it was reached. The reader changes that on the ledger's page, in another tab.
+import { toHex } from '../../tallystick.js';
+import { redraw, settings, storedTrust } from '../kit/kit.js';
+
+function describeTrust() {
+  const { checkpoint, acceptRecoveries, authorities } = storedTrust(settings.chainId);
+  return JSON.stringify([checkpoint && toHex(checkpoint), acceptRecoveries, authorities]);
+}
+
+/**
+ * Draws the present screen again when the checkpoint, the accepted recoveries or the authorities change. Call it before
+ * the screen reads them.
+ * @param {AbortSignal} signal aborts when the reader leaves the screen
+ * @param {() => unknown} [drawAgain]
+ */
+export function redrawWhenTrustChanges(signal, drawAgain = redraw) {
+  const drawnWith = describeTrust();
+  const compare = () => describeTrust() === drawnWith || drawAgain();
+  addEventListener('storage', compare, { signal });
+  addEventListener('pageshow', compare, { signal }); // a page in the browser's history hears of no change
+}
