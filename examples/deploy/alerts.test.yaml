@@ -15,6 +15,9 @@ tests:
       - {series: 'tallystick_gateway_certificate_warnings', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
       - {series: 'tallystick_attachments_open_orders', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_decisions_waiting', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_attachments_pending_orders{organisation="assen"}', values: '0+0x9 2+0x10'}
+      - {series: 'tallystick_attachments_pending_orders{organisation="breda"}', values: '0+0x20'}
       - {series: 'tallystick_quota_daily_bytes{organisation="assen"}', values: '100+0x20'}
       - {series: 'tallystick_quota_daily_used_bytes{organisation="assen"}', values: '50+0x9 95+0x10'}
       - {series: 'tallystick_quota_state_bytes{organisation="assen"}', values: '100+0x20'}
@@ -37,6 +40,8 @@ tests:
           - {value: 1, labels: '{alertname="TallystickQuorumLost"}'}
           - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
+          - {value: 1, labels: '{alertname="TallystickDecisionWaits"}'}
+          - {value: 1, labels: '{alertname="TallystickErasurePending"}'}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 16m
         exp_samples:
@@ -47,6 +52,8 @@ tests:
           - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
           - {value: 1, labels: '{alertname="TallystickStoreDamaged"}'}
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
+          - {value: 1, labels: '{alertname="TallystickDecisionWaits"}'}
+          - {value: 1, labels: '{alertname="TallystickErasurePending"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
           - {value: 1, labels: '{alertname="TallystickCertificateAtRisk"}'}
           - {value: 2, labels: '{alertname="TallystickQuotaNearlyUsed"}'}

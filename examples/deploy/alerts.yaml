@@ -64,3 +64,13 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "Attachments wait to be erased, or copies are missing", runbook: "operating.md#attachments-wait"}
+      - alert: TallystickDecisionWaits
+        expr: tallystick_decisions_waiting > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "Decisions that can still be opposed: {{ $value }}", runbook: "operating.md#a-decision-or-an-erasure-waits"}
+      - alert: TallystickErasurePending
+        expr: tallystick_attachments_pending_orders > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be called off: {{ $value }}", runbook: "operating.md#a-decision-or-an-erasure-waits"}

@@ -26,7 +26,8 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
  * @param sync of each commit of final blocks to the disk
  * @param finality of each new transaction that was submitted to this node, until it was final here
  * @param storeBytes on the disk; 0 while the store is unavailable
- * @param services the {@linkplain LedgerService#metrics() figures} of its services, such as the gateway
+ * @param services the {@linkplain LedgerService#metrics() figures} of its services, such as the gateway, and of decisions and
+ *     erasure orders that wait
  * @param quotas of all organisations, as of the last final block; none on a ledger without members
  * @param rejected submissions to this node, by reason; reasons that never occurred are left out
  * @param projection what the projection lacks, if the node has one

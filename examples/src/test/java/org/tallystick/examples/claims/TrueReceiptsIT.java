@@ -168,10 +168,20 @@ class TrueReceiptsIT extends Holders {
         long mistaken = erase(stays);
         long meant = erase(goes);
         assertThat(read(NEIGHBOUR, goes).child()).isEqualTo(CHILD);
+        assertThat(pendingOrders()).isEqualTo(2);
         callOff(mistaken);
+        assertThat(pendingOrders()).isEqualTo(1);
         later(Duration.ofHours(49), TOWN, NEIGHBOUR, ARCHIVE);
         until(() -> receipt(meant).isComplete());
+        assertThat(pendingOrders()).isZero();
         assertThat(file(ARCHIVE, goes)).isEmpty();
         assertThat(read(ARCHIVE, stays).child()).isEqualTo(CHILD);
+    }
+
+    private double pendingOrders() {
+        return node(TOWN).operations().metrics().series().stream()
+                .filter(series -> series.family().equals("tallystick_attachments_pending_orders"))
+                .mapToDouble(series -> series.value())
+                .sum();
     }
 }

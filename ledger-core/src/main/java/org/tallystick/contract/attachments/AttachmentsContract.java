@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.CallContext;
@@ -58,6 +60,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     private static final String ADDRESSEE_TAG = "tallystick/addrs";
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
+    private static final int MAX_COUNTED_ORDERS = 100;
     private static final long SECONDS_PER_DAY = 86_400;
 
     /** The key of an organisation that has a class. */
@@ -123,6 +126,22 @@ public final class AttachmentsContract extends AttachmentRecords {
 
     private ErasureOrders orders() {
         return new ErasureOrders(givenOrders, turns, pending, entries(), holders(), totals());
+    }
+
+    /**
+     * The number of erasure orders that can still be called off, for each of the first 1,000 organisations that have a class. For a
+     * node's metrics; it counts up to 100 orders each.
+     */
+    public SortedMap<String, Integer> countPendingOrders(StateReader state) {
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        for (StateMap.Entry<Responsible, Boolean> row :
+                organisations.entries(state).first(StateMap.MAX_LIST)) {
+            String name = row.key().organisation();
+            counts.put(
+                    name,
+                    pending.entries(state).under(name).first(MAX_COUNTED_ORDERS).size());
+        }
+        return counts;
     }
 
     /** The day of a time, as {@link AnchorLog} counts it. */

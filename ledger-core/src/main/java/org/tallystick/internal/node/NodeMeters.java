@@ -98,6 +98,7 @@ final class NodeMeters {
                     signed.getOrDefault(key, 0L),
                     validators.power(i)));
         }
+        List<QuotaUse> quotas = quotas(head);
         return new Metrics(
                 health,
                 head.ref(),
@@ -113,11 +114,25 @@ final class NodeMeters {
                 sync.read(),
                 finality.read(),
                 size(node.store()),
-                quotas(head),
+                quotas,
                 rejections.counts(),
-                services,
+                withWaitingActs(services, head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
+    }
+
+    private static List<Metrics.Series> withWaitingActs(
+            List<Metrics.Series> services, BlockState head, List<QuotaUse> quotas, Ledger ledger) {
+        List<Metrics.Series> all = new ArrayList<>(services);
+        try {
+            all.addAll(WaitingActs.decisions(head));
+            if (ledger.service(LedgerAttachments.class).isPresent()) {
+                all.addAll(WaitingActs.erasures(head, quotas));
+            }
+        } catch (StorageException e) {
+            return services; // the health has the reason
+        }
+        return List.copyOf(all);
     }
 
     /** Refilled to the time of the last block, so that all nodes report the same. */

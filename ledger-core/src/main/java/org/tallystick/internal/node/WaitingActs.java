@@ -1,0 +1,52 @@
+package org.tallystick.internal.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.tallystick.api.Metrics;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.internal.execution.BlockState;
+
+/** Metrics of decisions and erasure orders that can still be called off. A delay protects only if a person hears of it in time. */
+final class WaitingActs {
+    /** Loaded only by a node that has attachments. */
+    private static final class Register {
+        static final AttachmentsContract TABLES = new AttachmentsContract();
+    }
+
+    private WaitingActs() {}
+
+    /** The approved proposals that have not run; nothing on a ledger without governors. */
+    static List<Metrics.Series> decisions(BlockState head) {
+        if (head.epochInfo().config().governance().isEmpty()) {
+            return List.of();
+        }
+        long epoch = head.epochInfo().config().epoch();
+        long waiting = GovernanceState.proposals(head.of(GovernanceContract.ID)).stream()
+                .filter(open -> open.runsFrom().isPresent())
+                .filter(open -> open.proposal().isAlive(epoch, head.ref().timestamp()))
+                .count();
+        return List.of(gauge("decisions_waiting", "Approved proposals that have not run yet", Map.of(), waiting));
+    }
+
+    /** The pending orders of each organisation that has a class or a quota, so that those of one hide none of another. */
+    static List<Metrics.Series> erasures(BlockState head, List<QuotaUse> quotas) {
+        SortedMap<String, Integer> counts = Register.TABLES.countPendingOrders(head.of(AttachmentsContract.ID));
+        quotas.forEach(use -> counts.putIfAbsent(use.organisation(), 0));
+        List<Metrics.Series> series = new ArrayList<>();
+        counts.forEach((organisation, count) -> series.add(gauge(
+                "attachments_pending_orders",
+                "Erasure orders that can still be called off",
+                Map.of("organisation", organisation),
+                count)));
+        return series;
+    }
+
+    private static Metrics.Series gauge(String name, String help, Map<String, String> labels, long value) {
+        return new Metrics.Series("tallystick_" + name, Metrics.MetricType.GAUGE, help, "", labels, (double) value);
+    }
+}
