@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.projection.SqlProjection;
 
 /** What one person, or one tenant's application, can take of the workers and of a database that others use too. */
@@ -31,11 +33,16 @@ class KitSharesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int WORKERS = 88;
     private static final int WORKERS_FOR_A_PERSON = 16;
+    private static final int SEATS_OF_GUESTS_AT_AN_ADDRESS = 12;
     private static final int CONNECTIONS_FOR_LISTS = 4;
 
     record Linger() implements Operation.Read<String> {}
 
     record Greet() implements Operation.Read<String> {}
+
+    record LingerAtTill() implements Operation.Read<String> {}
+
+    record Browse() implements Operation.Read<String> {}
 
     record ListSlowly() implements Operation.Read<List<String>> {}
 
@@ -51,6 +58,7 @@ class KitSharesTest {
     }
 
     private final Barrier inHandler = new Barrier();
+    private final Barrier atTill = new Barrier();
     private final Barrier inList = new Barrier();
     private final AtomicInteger listsAskedFor = new AtomicInteger();
     private final Queue<Connection> connections = new ConcurrentLinkedQueue<>();
@@ -67,6 +75,8 @@ class KitSharesTest {
         protected void define(Definition counter) {
             counter.read(Linger.class, Access.staff("officer"), (read, request) -> inHandler.pass());
             counter.read(Greet.class, Access.staff("officer"), (read, request) -> "hello");
+            counter.read(LingerAtTill.class, Access.ANYONE, (read, request) -> atTill.pass());
+            counter.read(Browse.class, Access.ANYONE, (read, request) -> "welcome");
             counter.read(ListSlowly.class, Access.ANYONE, (read, request) -> {
                 listsAskedFor.incrementAndGet();
                 return counter.kit().lists().select("select 1", row -> inList.pass());
@@ -86,6 +96,7 @@ class KitSharesTest {
     @AfterAll
     void close() {
         inHandler.opened.complete("");
+        atTill.opened.complete("");
         inList.opened.complete("");
         callers.shutdownNow();
         fixture.close();
@@ -132,6 +143,29 @@ class KitSharesTest {
                 .isEqualTo("hello");
         assertThat(inHandler.arrived).hasValue(WORKERS_FOR_A_PERSON);
         inHandler.opened.complete("done");
+        for (Future<String> call : flood) {
+            assertThat(call.get()).isEqualTo("done");
+        }
+    }
+
+    @Test
+    void admittedShopsLeaveWorkersToGuests() throws Exception {
+        List<ApplicationClient> shops = List.of(fixture.stranger(0), fixture.stranger(0));
+        fixture.decide(shops.stream()
+                .<Call<?>>map(shop -> new AdmitAccount("town", shop.account()))
+                .toList());
+        List<Future<String>> flood = new ArrayList<>();
+        for (ApplicationClient shop : shops) {
+            for (int call = 0; call < SEATS_OF_GUESTS_AT_AN_ADDRESS / shops.size() + 1; call++) {
+                flood.add(callers.submit(() -> shop.call(new LingerAtTill())));
+            }
+        }
+        KitFixture.await("the shops", () -> atTill.arrived.get() == flood.size());
+
+        assertThat(callers.submit(() -> fixture.stranger(0).call(new Browse())))
+                .succeedsWithin(PATIENCE)
+                .isEqualTo("welcome");
+        atTill.opened.complete("done");
         for (Future<String> call : flood) {
             assertThat(call.get()).isEqualTo("done");
         }

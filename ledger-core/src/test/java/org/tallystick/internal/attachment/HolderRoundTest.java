@@ -1,0 +1,105 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+/** Single rounds, run by hand. */
+class HolderRoundTest {
+    private final SimulatedTime time = new SimulatedTime();
+    private final ScriptedLink link = new ScriptedLink();
+    private HolderParts parts;
+    private HolderRound round;
+
+    @BeforeEach
+    void assemble() throws IOException {
+        InMemoryAttachments disk = new InMemoryAttachments();
+        HolderOptions options = new HolderOptions(Set.of("archive"), Duration.ofDays(1), Set.of(), List.of());
+        HolderStore store = HolderStore.open(
+                new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
+                link.note(),
+                StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
+                StoreMark.NONE,
+                link::now);
+        HolderRuntime runtime = time.runtime();
+        RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, runtime);
+        parts = new HolderParts(
+                link,
+                runtime,
+                register,
+                new HolderLease(link::isRunning, runtime),
+                new TransferLimiter(runtime),
+                store,
+                new HolderClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
+        UnnamedDeposits unnamed = new UnnamedDeposits(store.files());
+        Replicator replicator = new Replicator(parts, new AttachmentCopier(parts));
+        round = new HolderRound(
+                parts,
+                options.holdsFor(),
+                new ErasureExecutor(parts, commitment -> false, commitment -> {}),
+                new RegisterScanner(parts, unnamed, replicator, new CustodyAuditor(parts, options.auditInterval())),
+                new LapsedDepositSweeper(link, runtime, register, store.files(), unnamed));
+    }
+
+    private void run() throws IOException {
+        CompletableFuture<Boolean> hasWorkLeft = round.run();
+        time.pass(Duration.ofSeconds(1));
+        assertThat(hasWorkLeft).isCompletedWithValue(false);
+    }
+
+    @Test
+    void theFirstRoundChecksInWithItsConsentsAndTheNextSendsNothing() throws IOException {
+        assertThat(parts.lease().isCurrent()).isFalse();
+        run();
+        assertThat(parts.lease().isCurrent()).isTrue();
+        assertThat(link.calls)
+                .last()
+                .isInstanceOfSatisfying(
+                        CheckIn.class, checkIn -> assertThat(checkIn.holdsFor()).containsExactly("archive", "town"));
+
+        link.calls.clear();
+        run();
+        assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void anAbsenceCostsACheckIn() throws IOException {
+        run();
+        link.calls.clear();
+        parts.lease().noteAbsence();
+        run();
+
+        assertThat(link.calls).singleElement().isInstanceOf(CheckIn.class);
+        assertThat(parts.lease().isCurrent()).isTrue();
+    }
+
+    @Test
+    void aNodeThatNoClassNamesKeepsItsFilesAndWarnsOfThem() throws IOException {
+        link.isInvited = false;
+        run();
+        assertThat(round.warnings()).isEmpty();
+
+        parts.files()
+                .put(
+                        "town",
+                        ScriptedLink.NOW,
+                        () -> {},
+                        out -> AttachmentContent.write(Hash.ZERO, List.of(), SaltSource.SECURE, out));
+        link.clock = link.blockTime = ScriptedLink.NOW.plus(Duration.ofDays(1));
+        run();
+
+        assertThat(round.warnings()).singleElement().asString().contains("it has 1 attachments");
+        assertThat(parts.files().all()).hasSize(1);
+        assertThat(link.calls).isEmpty();
+    }
+}

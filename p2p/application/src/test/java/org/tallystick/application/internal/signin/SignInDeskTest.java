@@ -1,0 +1,115 @@
+package org.tallystick.application.internal.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Lists;
+import org.tallystick.application.Staff;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.signin.StaffSignIn.LetBackIn;
+import org.tallystick.application.signin.StaffSignIn.RetireDevice;
+import org.tallystick.application.signin.StaffSignIn.ShutOut;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Held;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** What it refuses before anything is sent. The kit is played; {@code StaffSignInTest} has whole sign-ins. */
+class SignInDeskTest {
+    private static final Instant NOW = Instant.parse("2027-03-08T10:00:00Z");
+    private static final Hash ANNA = Sha256.hash(Bytes.utf8("Anna"));
+    private static final Hash BRAM = Sha256.hash(Bytes.utf8("Bram"));
+    private static final Hash CARLA = Sha256.hash(Bytes.utf8("Carla"));
+    private static final AccountId BRAMS_DEVICE = new AccountId(Sha256.hash(Bytes.utf8("device")));
+
+    private final StaffRoles roles = new StaffRoles("town", Map.of("officer", Set.of("welfare")));
+    private final List<Object> sent = new ArrayList<>();
+    private List<Hash> keptOutByAnna = List.of();
+    private List<Held> marks = List.of();
+
+    private final Lists lists = played(
+            Lists.class,
+            (method, values) -> ((String) values[0]).contains("ledger_dossiers_entries") ? keptOutByAnna : List.of());
+    private final Kit kit = played(Kit.class, (method, values) -> switch (method) {
+        case "organisation" -> "town";
+        case "now" -> NOW;
+        case "lists" -> lists;
+        case "hasRole" -> false;
+        case "query" -> marks;
+        case "personOf" -> Optional.of(BRAM).filter(person -> values[0].equals(BRAMS_DEVICE));
+        default -> throw new UnsupportedOperationException("it has come as far as " + method);
+    });
+    private final WriteRequest ofAnna = played(WriteRequest.class, (method, values) -> {
+        if (method.equals("staff")) {
+            return Optional.of(new Staff(ANNA, "Anna"));
+        }
+        return sent.add(values[0]);
+    });
+    private final SignInDesk desk =
+            new SignInDesk(kit, null, PrivateKey.fromSeed(new byte[32]), roles, Duration.ofHours(8));
+
+    private static <T> T played(Class<T> type, BiFunction<String, Object[], Object> answers) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, values) -> answers.apply(method.getName(), values)));
+    }
+
+    private void assertRefused(ThrowingCallable act, String reason) {
+        assertThatThrownBy(act).hasMessage(reason);
+        assertThat(sent).isEmpty();
+    }
+
+    private void markBramUntil(Instant end) {
+        marks = List.of(new Held(roles.mark(BRAM), new AccessContract.Terms(Optional.of(end), Amount.ZERO), true));
+    }
+
+    @Test
+    void aShutOutLastsAYearAtMostAndNeedsAPersonWhoIsEnrolled() {
+        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 0), ofAnna), "OutOfRange");
+        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 367), ofAnna), "OutOfRange");
+        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 366), ofAnna), "NotFound");
+    }
+
+    @Test
+    void aColleagueKeepsOnePersonOutAtATime() {
+        keptOutByAnna = List.of(CARLA);
+        assertRefused(() -> desk.shutOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
+    }
+
+    @Test
+    void onlyAnotherPersonEndsAShutOut() {
+        assertRefused(() -> desk.letBackIn(new LetBackIn(ANNA), ofAnna), "NotAllowed");
+        desk.letBackIn(new LetBackIn(BRAM), ofAnna);
+        assertThat(sent).containsExactly(roles.letBackIn(BRAM));
+    }
+
+    @Test
+    void theDeviceOfAColleagueGoesOnlyDuringAShutOutByAThirdPerson() {
+        ThrowingCallable withdrawal = () -> desk.withdraw(new RetireDevice(BRAMS_DEVICE), ofAnna);
+        assertRefused(withdrawal, "ShutOutFirst");
+        markBramUntil(NOW);
+        assertRefused(withdrawal, "ShutOutFirst");
+
+        markBramUntil(NOW.plusSeconds(1));
+        assertThatThrownBy(withdrawal).hasMessage("it has come as far as ledger");
+        keptOutByAnna = List.of(BRAM);
+        assertRefused(withdrawal, "ShutOutFirst");
+    }
+}

@@ -1,0 +1,93 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.p2p.TransportTestBase.idOf;
+import static org.tallystick.p2p.TransportTestBase.item;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.Hash;
+
+class FetchesTest {
+    private static final int LEDGER = 2;
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final int MAX = 4;
+    private static final int MAX_PER_PEER = 3;
+    private static final Hash ITEM = item(1);
+
+    private final PlayedPort port = new PlayedPort();
+    private final LedgerPeers ledger = port.open(LEDGER, PlayedPort.only(5, 6, 7));
+    private final PeerChannel first = join(5);
+    private final PeerChannel second = join(6);
+    private final PeerChannel third = join(7);
+    private final List<Hash> askedAgain = new ArrayList<>();
+    private final Fetches fetches = new Fetches(ledger.io(), PATIENCE, MAX, MAX_PER_PEER, askedAgain::add);
+
+    private PeerChannel join(int node) {
+        port.accept().join(LEDGER, node, 0);
+        return ledger.peers().get(idOf(node));
+    }
+
+    @Test
+    void anItemThatIsLateIsAskedOfTheNextPeerThatIsStillThere() {
+        fetches.begin(ITEM, first);
+        fetches.noteOther(ITEM, second);
+        fetches.noteOther(ITEM, third);
+        second.end(DisconnectReason.OTHER, "gone");
+        port.advance(PATIENCE.dividedBy(2));
+        assertThat(askedAgain).isEmpty();
+
+        port.advance(PATIENCE);
+        assertThat(askedAgain).containsExactly(ITEM);
+        assertThat(fetches.next(ITEM)).isSameAs(third);
+        assertThat(fetches.next(ITEM)).isNull();
+        assertThat(fetches.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aLiarThatComesFirstHidesNoOtherCopy() {
+        fetches.begin(ITEM, second);
+        assertThat(fetches.arrived(ITEM, first)).isTrue();
+        assertThat(fetches.arrived(ITEM, first)).isFalse();
+        assertThat(fetches.arrived(ITEM, second)).isTrue();
+    }
+
+    @Test
+    void anItemThatHasEndedNamesItsHoldersAndIsNotAskedForAgain() {
+        fetches.begin(ITEM, first);
+        fetches.noteOther(ITEM, second);
+        fetches.arrived(ITEM, first);
+        List<PeerChannel> holders = new ArrayList<>();
+        fetches.end(ITEM, holders::add);
+        port.advance(PATIENCE.multipliedBy(3));
+
+        assertThat(holders).containsExactly(first, second);
+        assertThat(askedAgain).isEmpty();
+    }
+
+    private long beginMany(int from, PeerChannel peer) {
+        return IntStream.range(from, from + 10)
+                .filter(number -> fetches.begin(item(number), peer))
+                .count();
+    }
+
+    @Test
+    void peersThatFillTheTableLeaveAPlaceToEachOther() {
+        assertThat(beginMany(10, first)).isEqualTo(MAX_PER_PEER);
+        assertThat(beginMany(20, second)).isEqualTo(MAX - MAX_PER_PEER);
+        assertThat(beginMany(30, third)).isOne();
+    }
+
+    @Test
+    void whatAPeerOwesIsAskedOfOthersWhenItIsGone() {
+        fetches.begin(ITEM, first);
+        fetches.begin(item(2), first);
+        fetches.begin(item(3), second);
+        fetches.arrived(item(2), first);
+        fetches.peerGone(first);
+        assertThat(askedAgain).containsExactly(ITEM);
+    }
+}

@@ -1,0 +1,47 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetSocketAddress;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RecentRejectionsTest {
+    private static final InetSocketAddress MEMBER = AddressBook.address("127.0.0.2", 1);
+    private static final InetSocketAddress STRANGER = AddressBook.address("127.0.0.3", 1);
+
+    private long millis;
+    private final RecentRejections rejections =
+            new RecentRejections("test", new KnownHosts(() -> Stream.of(MEMBER.getAddress())), () -> ++millis, () -> 0);
+
+    private void reject(InetSocketAddress remote, String text) {
+        PeerLink link = new PeerLink(null, () -> 0, null);
+        link.install(new EmbeddedChannel(), remote, ChannelInboundHandlerAdapter::new);
+        rejections.note(link, null, new Ending(true, DisconnectReason.NOT_ADMITTED, text));
+    }
+
+    @Test
+    void aFloodOfStrangersDisplacesOnlyItsOwnOldest() {
+        reject(MEMBER, "member");
+        IntStream.range(0, 40).forEach(number -> reject(STRANGER, "stranger " + number));
+
+        assertThat(rejections.list())
+                .extracting(ConnectionRejection::text)
+                .hasSize(33)
+                .startsWith("member", "stranger 8")
+                .endsWith("stranger 39");
+    }
+
+    @Test
+    void membersAndStrangersAreListedByTime() {
+        reject(STRANGER, "first");
+        reject(MEMBER, "second");
+
+        assertThat(rejections.list())
+                .extracting(ConnectionRejection::address)
+                .containsExactly("127.0.0.3:1", "127.0.0.2:1");
+    }
+}

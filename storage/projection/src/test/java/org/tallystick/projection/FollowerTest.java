@@ -1,0 +1,102 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** Its turns and its failures. {@link ProjectionContract} has what it writes. */
+@Timeout(240)
+class FollowerTest {
+    private static Ledger ledger;
+
+    private final WriterTurns turns = new WriterTurns();
+    private final AtomicInteger creations = new AtomicInteger();
+    private Follower follower;
+
+    @BeforeAll
+    static void openLedger(@TempDir Path directory) {
+        ledger = Town.node(directory).storage(new InMemoryStorage()).open();
+    }
+
+    @AfterAll
+    static void closeLedger() {
+        ledger.close();
+    }
+
+    @AfterEach
+    void close() {
+        follower.close();
+    }
+
+    /** Its database is away. */
+    private void follow(TestInfo test) {
+        Callable<?> creation = () -> {
+            creations.incrementAndGet();
+            throw new SQLException("refused", "08001");
+        };
+        follower = new Follower(
+                ledger, new Follower.Target(InMemoryH2.of(test), "ledger_", List.of(), List.of(creation), turns));
+        follower.wake();
+    }
+
+    private List<Runnable> takePlaces(int count, AtomicInteger begun) {
+        List<Runnable> others = Stream.<Runnable>generate(() -> begun::incrementAndGet)
+                .limit(count)
+                .toList();
+        others.forEach(other -> turns.request(other, /* hasFailed= */ false));
+        return others;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(ProjectionContract.PATIENCE)
+                .pollInterval(Duration.ofMillis(10))
+                .until(condition);
+    }
+
+    @Test
+    void aFailureIsReportedAndTriedAgain(TestInfo test) {
+        follow(test);
+        until(() -> creations.get() >= 2);
+        assertThat(follower.status().problem()).isPresent();
+    }
+
+    @Test
+    void itTouchesNoDatabaseBeforeItsTurn(TestInfo test) {
+        List<Runnable> others = takePlaces(WriterTurns.PLACES, new AtomicInteger());
+        follow(test);
+        assertThat(turns.isWanted(others.get(0))).isTrue();
+        assertThat(creations).hasValue(0);
+
+        turns.leave(others.get(0));
+        until(() -> creations.get() > 0);
+    }
+
+    @Test
+    void closingWithdrawsItsRequestForGood(TestInfo test) {
+        AtomicInteger begun = new AtomicInteger();
+        List<Runnable> others = takePlaces(WriterTurns.PLACES, begun);
+        follow(test);
+        follower.close();
+        follower.checkTables();
+
+        turns.leave(others.get(0));
+        takePlaces(1, begun);
+        assertThat(begun).hasValue(WriterTurns.PLACES + 1);
+    }
+}
