@@ -38,9 +38,8 @@ public final class TimedExchange {
         thread.setDaemon(true);
         thread.start();
         try {
-            T whole = answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-            thread.join();
-            return whole;
+            TimeUnit.NANOSECONDS.timedJoin(thread, limit.toNanos());
+            return answer.get(0, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException unchecked) {
                 throw unchecked;
