@@ -26,7 +26,7 @@ spec:
       containers:
         - name: bench
           image: registry.example/tallystick-bench:0.1.0
-          args: [--network=lan, "--load=clients=200,pause=0ms", --for=60s, --seed=1] # options of "lab cluster"
+          args: [--network=lan, "--load=clients=200,pause=0ms,node=own", --for=60s, --seed=1] # options of "lab cluster"
           env:
             - {name: VALIDATORS, value: "4"}
             - {name: JOB_NAME, value: tallystick-bench}

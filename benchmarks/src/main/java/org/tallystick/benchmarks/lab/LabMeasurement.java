@@ -26,7 +26,7 @@ final class LabMeasurement {
     private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
 
     private final Manifest manifest;
-    private final LabMeter meter = new LabMeter();
+    private final LabMeter meter;
     private final SimRun.Result result;
     private final long realNanos;
     private final long processorNanos;
@@ -34,6 +34,7 @@ final class LabMeasurement {
 
     private LabMeasurement(Manifest manifest) {
         this.manifest = manifest;
+        meter = new LabMeter(manifest.load());
         SimEngine engine = Engines.named(manifest.engine());
         scenario = manifest.scenario();
         long before = System.nanoTime();

@@ -21,6 +21,16 @@ final class LabMeter implements SimProbe {
     private long bytes;
     private long busyNanos;
     private boolean over;
+    private final LoadSpec load;
+
+    LabMeter(LoadSpec load) {
+        this.load = load;
+    }
+
+    @Override
+    public boolean clientsStayAtOneMachine() {
+        return load.ownNode();
+    }
 
     @Override
     public void event(int machine, long now, EngineEvent event) {

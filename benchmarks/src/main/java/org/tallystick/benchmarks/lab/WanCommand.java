@@ -46,8 +46,8 @@ final class WanCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "C",
-            defaultValue = "20",
-            description = "Clients that send without a pause; best a multiple of each N. Default: ${DEFAULT-VALUE}.")
+            defaultValue = "16",
+            description = "Clients that send without a pause: at most 8, or a multiple of 8. Default: ${DEFAULT-VALUE}.")
     private int clients;
 
     @Option(
@@ -71,7 +71,7 @@ final class WanCommand implements Callable<Integer> {
             description = "Seed of all randomness. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory for wan.svg and wan.json.")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory for wan.svg and wan.json. Real runs that it has already are not repeated.")
     private Path directory;
 
     @Override
@@ -81,7 +81,7 @@ final class WanCommand implements Callable<Integer> {
         Files.createDirectories(directory);
         WanComparison comparison = new WanComparison();
         for (RealRun run : runs) {
-            RealRun.Result real = run.run(out, spec.commandLine().getErr());
+            RealRun.Result real = measureOnce(run, out);
             if (real.status() != ExitStatus.PASSED) {
                 return real.status();
             }
@@ -91,18 +91,30 @@ final class WanCommand implements Callable<Integer> {
                 return ExitStatus.FAILED;
             }
             comparison.add(simulated.figures(), real.figures());
-            Json.write(directory.resolve("wan.json"), comparison.fields());
-            Files.writeString(
-                    directory.resolve("wan.svg"), comparison.chart(network).svg());
-            out.println();
         }
+        Json.write(directory.resolve("wan.json"), comparison.fields());
+        Files.writeString(directory.resolve("wan.svg"), comparison.chart(network).svg());
         comparison.lines().forEach(out::println);
         return ExitStatus.of(comparison.agrees());
     }
 
+    private RealRun.Result measureOnce(RealRun run, PrintWriter out) throws IOException, InterruptedException {
+        Path file = directory.resolve("runs").resolve(run.manifest().hash() + "-" + warmup.toMillis() + "ms.json");
+        if (Files.exists(file)) {
+            out.println("The real run with " + run.manifest().validators() + " validators is in " + directory + " already.");
+            return new RealRun.Result(ExitStatus.PASSED, Json.read(file));
+        }
+        RealRun.Result result = run.run(out, spec.commandLine().getErr());
+        if (result.status() == ExitStatus.PASSED) {
+            Json.write(file, result.figures());
+        }
+        out.println();
+        return result;
+    }
+
     private RealRun plan(int count) {
         Manifest manifest =
-                new Manifest("bft", count, network, "", new LoadSpec(clients, 0), seed, lasting.toNanos(), 0);
+                new Manifest("bft", count, network, "", new LoadSpec(clients, 0, true), seed, lasting.toNanos(), 0);
         return new RealRun(manifest, List.of(), Optional.of(warmup.toMillis() + "ms"));
     }
 }

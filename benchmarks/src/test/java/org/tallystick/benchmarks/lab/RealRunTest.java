@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RealRunTest {
     private static String options(String network, String faults, String... hostOptions) {
-        Manifest manifest = new Manifest("bft", 4, network, faults, new LoadSpec(8, 0), 7, 5_000_000_000L, 0);
+        Manifest manifest = new Manifest("bft", 4, network, faults, new LoadSpec(8, 0, true), 7, 5_000_000_000L, 0);
         return String.join(" ", new RealRun(manifest, List.of(hostOptions), Optional.empty()).options());
     }
 
@@ -20,6 +20,21 @@ class RealRunTest {
         assertThat(options("wan", "")).isEqualTo(common + " --delay wan");
         assertThat(options("wan", "", "--load-on=ssh a")).isEqualTo(common + " --delay wan --load-on=ssh a");
         assertThat(options("wan", "", "--hosts=file")).isEqualTo(common + " --hosts=file");
+    }
+
+    @Test
+    void aLoadThatStaysAtItsNodesIsAnotherRunAndHasAsManyClientsAsARealOne() {
+        assertThat(trace("clients=2,node=own")).isNotEqualTo(trace("clients=2"));
+        assertThat(LoadSpec.parse("clients=2,node=own")).hasToString("clients=2,pause=10.0ms,node=own");
+        assertThat(LoadSpec.parse("clients=2,node=any")).hasToString("clients=2,pause=10.0ms");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> LoadSpec.parse("clients=20,node=own"))
+                .withMessageContaining("a multiple of 8");
+    }
+
+    private static Object trace(String load) {
+        Manifest manifest = new Manifest("bft", 4, "wan", "", LoadSpec.parse(load), 1, 500_000_000, 0);
+        return LabMeasurement.of(manifest).figures().get("trace_hash");
     }
 
     @Test

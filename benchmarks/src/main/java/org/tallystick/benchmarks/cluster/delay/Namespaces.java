@@ -124,8 +124,9 @@ public final class Namespaces implements AutoCloseable {
                 "link add wan address " + DelayLine.macOf(node) + " mtu 1500 gso_max_segs 1 type vxlan id 1 remote "
                         + wireEndOfRouter(node) + " dstport " + DelayRouter.PORT
                         + " nolearning udpcsum remcsumtx remcsumrx",
-                "address add " + addressOf(node) + "/24 dev wan",
-                "link set wan up"));
+                "address add " + addressOf(node) + "/32 dev wan",
+                "link set wan up",
+                "route add 10.200.0.0/24 dev wan congctl cubic")); // whatever this machine prefers
         for (int peer = 0; peer < nodes; peer++) {
             commands.add("neighbour add " + addressOf(peer) + " lladdr " + DelayLine.macOf(peer) + " dev wan");
         }
@@ -154,7 +155,9 @@ public final class Namespaces implements AutoCloseable {
     }
 
     private void startRouter(String network, int nodes) throws IOException {
-        router = hub.become(HostShell.quote(List.of(
+        // A router that waits for a processor makes packets late. Only root may give it priority.
+        String priority = isRoot ? "nice -n -15 " : "";
+        router = hub.become(priority + HostShell.quote(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-Xmn8m", // short pauses

@@ -20,14 +20,17 @@ public final class HostSession implements AutoCloseable {
     /** The check reads whole seconds. Validators reject a block whose time is far from their own. */
     private static final long MAX_CLOCK_OFFSET_SECONDS = 2;
 
-    /** The second attempt is for a node that was still writing during the first. */
+    /**
+     * The shell ignores signals, such as the Ctrl-C that a terminal sends to all its processes, and so ends only with its input.
+     * The second attempt to remove is for a node that was still writing during the first.
+     */
     private static final String PREPARE = """
             umask 077 && home=${TALLYSTICK_SCRATCH:-$HOME/.cache}/tallystick-bench &&
             mkdir -p "$home/jars" && cd "$home" &&
             { [ -O . ] || { echo "$home belongs to another user"; false; }; } &&
             run=$(mktemp -d "$PWD/run-XXXXXXXX") &&
             trap 'rm -rf "$run" 2>/dev/null || { sleep 5; rm -rf "$run"; }' EXIT &&
-            trap 'exit 1' HUP INT TERM PIPE &&
+            trap '' HUP INT TERM PIPE &&
             cd "$run" && pwd""";
 
     private final String command;

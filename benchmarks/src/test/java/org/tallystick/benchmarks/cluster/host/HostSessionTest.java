@@ -64,6 +64,15 @@ class HostSessionTest {
     }
 
     @Test
+    void aSignalDoesNotKeepTheHostFromClearingUp() throws Exception {
+        script("date", "kill -INT $PPID; kill -TERM $PPID; PATH=${PATH#*:} exec date \"$@\"");
+        try (HostSession session = open()) {
+            session.upload("after the signals", new byte[0]);
+        }
+        assertThat(jars.getParent().toFile().list()).containsExactly("jars");
+    }
+
+    @Test
     void aJarTravelsOnceAndGoesWhenItIsLongUnused() throws Exception {
         open().close();
         Path first = jars.resolve(jars.toFile().list()[0]);

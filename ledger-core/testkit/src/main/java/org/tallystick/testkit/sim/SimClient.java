@@ -164,13 +164,20 @@ final class SimClient {
     private void attempt() {
         int mine = ++attempt;
         List<SimMachine> running = cluster.running();
-        if (!running.isEmpty()) {
+        if (cluster.probe() != null && cluster.probe().clientsStayAtOneMachine() && running.contains(ownMachine())) {
+            submit(ownMachine(), mine);
+        } else if (!running.isEmpty()) {
             int nodes = chance.nextInt(6) == 0 ? 2 : 1;
             for (int i = 0; i < nodes; i++) {
                 submit(running.get(chance.nextInt(running.size())), mine);
             }
         }
         later(REQUEST_TIMEOUT + chance.nextLong(REQUEST_TIMEOUT), () -> retry(mine));
+    }
+
+    private SimMachine ownMachine() {
+        int number = lane * accounts.size() + accounts.indexOf(account);
+        return cluster.machine(number % cluster.machines().size());
     }
 
     private void retry(int number) {

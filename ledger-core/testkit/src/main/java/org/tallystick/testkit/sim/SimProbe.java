@@ -21,4 +21,12 @@ public interface SimProbe {
 
     /** The clients have been busy for as long as they should, and all faults are over. */
     default void grown(SimCluster cluster) {}
+
+    /**
+     * Whether client i submits to machine i modulo their number, as a client of a real cluster does. Otherwise, and while that
+     * machine is down, it picks one or two by chance for each attempt. Unlike the other methods, this one changes the run.
+     */
+    default boolean clientsStayAtOneMachine() {
+        return false;
+    }
 }
