@@ -85,7 +85,10 @@ class BenchTest {
     void theCommandsInTheDocumentsAreValid() throws Exception {
         List<String> commands = new ArrayList<>();
         for (String document : List.of(
-                "CONTRIBUTING.md", "ledger-core/docs/reference/performance.md", "ledger-core/docs/extend/real-networks.md", "ledger-core/docs/extend/lab.md")) {
+                "CONTRIBUTING.md",
+                "ledger-core/docs/reference/performance.md",
+                "ledger-core/docs/extend/real-networks.md",
+                "ledger-core/docs/extend/lab.md")) {
             Matcher matcher =
                     DOCUMENTED_COMMAND.matcher(Files.readString(Checkout.root().resolve(document)));
             matcher.results().forEach(match -> commands.add(match.group(1).strip()));

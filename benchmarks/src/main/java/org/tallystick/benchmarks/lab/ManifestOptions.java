@@ -37,7 +37,8 @@ final class ManifestOptions {
             names = "--load",
             paramLabel = "LOAD",
             defaultValue = "clients=32,pause=10ms",
-            description = "The number of clients and their pause between calls; node=own keeps each at one node. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The number of clients and their pause between calls; node=own keeps each at one node. Default: ${DEFAULT-VALUE}.")
     private String load;
 
     @Option(

@@ -47,7 +47,8 @@ final class WanCommand implements Callable<Integer> {
             names = "--clients",
             paramLabel = "C",
             defaultValue = "16",
-            description = "Clients that send without a pause: at most 8, or a multiple of 8. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Clients that send without a pause: at most 8, or a multiple of 8. Default: ${DEFAULT-VALUE}.")
     private int clients;
 
     @Option(
@@ -71,7 +72,11 @@ final class WanCommand implements Callable<Integer> {
             description = "Seed of all randomness. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory for wan.svg and wan.json. Real runs that it has already are not repeated.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Directory for wan.svg and wan.json. Real runs that it has already are not repeated.")
     private Path directory;
 
     @Override
@@ -93,7 +98,8 @@ final class WanCommand implements Callable<Integer> {
             comparison.add(simulated.figures(), real.figures());
         }
         Json.write(directory.resolve("wan.json"), comparison.fields());
-        Files.writeString(directory.resolve("wan.svg"), comparison.chart(network).svg());
+        Files.writeString(
+                directory.resolve("wan.svg"), comparison.chart(network).svg());
         comparison.lines().forEach(out::println);
         return ExitStatus.of(comparison.agrees());
     }
@@ -101,7 +107,8 @@ final class WanCommand implements Callable<Integer> {
     private RealRun.Result measureOnce(RealRun run, PrintWriter out) throws IOException, InterruptedException {
         Path file = directory.resolve("runs").resolve(run.manifest().hash() + "-" + warmup.toMillis() + "ms.json");
         if (Files.exists(file)) {
-            out.println("The real run with " + run.manifest().validators() + " validators is in " + directory + " already.");
+            out.println("The real run with " + run.manifest().validators() + " validators is in " + directory
+                    + " already.");
             return new RealRun.Result(ExitStatus.PASSED, Json.read(file));
         }
         RealRun.Result result = run.run(out, spec.commandLine().getErr());

@@ -157,19 +157,20 @@ public final class Namespaces implements AutoCloseable {
     private void startRouter(String network, int nodes) throws IOException {
         // A router that waits for a processor makes packets late. Only root may give it priority.
         String priority = isRoot ? "nice -n -15 " : "";
-        router = hub.become(priority + HostShell.quote(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-Xmn8m", // short pauses
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+DisplayVMOutputToStderr",
-                "-Xlog:disable",
-                "-cp",
-                System.getProperty("java.class.path"),
-                DelayRouter.class.getName(),
-                network,
-                Integer.toString(nodes))));
+        router = hub.become(priority
+                + HostShell.quote(List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx256m",
+                        "-Xmn8m", // short pauses
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+DisplayVMOutputToStderr",
+                        "-Xlog:disable",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        DelayRouter.class.getName(),
+                        network,
+                        Integer.toString(nodes))));
         takeStatistics();
     }
 

@@ -23,16 +23,16 @@ public final class Cluster implements AutoCloseable {
     private final List<NodeHandle> nodes;
 
     /** Empty if the nodes are children of this process. */
-    private final Optional<Deployment> deployment;
+    private final Optional<HostedCluster> hosted;
 
     /** Prepares the hosts, if there are any, and starts no node yet. The listener hears the answers of all nodes. */
     public Cluster(ClusterSetup setup, SignatureProvider crypto, Placement placement, NodeLink.Listener listener)
             throws IOException {
         this.local = setup.cluster();
         try {
-            this.deployment = placement instanceof Placement.Loopback
+            this.hosted = placement instanceof Placement.Loopback
                     ? Optional.empty()
-                    : Optional.of(Deployment.open(placement, setup, crypto));
+                    : Optional.of(HostedCluster.open(placement, setup, crypto));
         } catch (IOException | RuntimeException e) {
             local.close();
             throw e;
@@ -43,17 +43,17 @@ public final class Cluster implements AutoCloseable {
     }
 
     private NodeSite site(int index, ClusterSetup setup, SignatureProvider crypto) {
-        return deployment.isPresent()
-                ? deployment.get().site(index)
+        return hosted.isPresent()
+                ? hosted.get().site(index)
                 : new LocalSite(local, index, setup.command(index, crypto, setup.directory()));
     }
 
     /** Where the nodes are, and how true any delays were since the last call, as named fields. Empty on loopback. */
     public Map<String, Object> observePlacement() throws IOException {
-        if (deployment.isEmpty()) {
+        if (hosted.isEmpty()) {
             return Map.of();
         }
-        Map<String, Object> fields = deployment.get().observe();
+        Map<String, Object> fields = hosted.get().observe();
         fields.put(
                 "link_round_trip_ms",
                 nodes.stream().map(NodeHandle::linkRoundTripMillis).toList());
@@ -183,7 +183,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(NodeHandle::retire);
-        deployment.ifPresent(Deployment::close);
+        hosted.ifPresent(HostedCluster::close);
         local.close();
     }
 }

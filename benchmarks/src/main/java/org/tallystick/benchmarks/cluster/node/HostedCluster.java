@@ -20,25 +20,25 @@ import org.tallystick.benchmarks.cluster.host.ProgramJars;
 import org.tallystick.crypto.SignatureProvider;
 
 /** The nodes of a cluster on hosts, with all that they need there. Namespaces are hosts like any other. */
-final class Deployment implements AutoCloseable {
+final class HostedCluster implements AutoCloseable {
     private final List<HostSession> sessions = new ArrayList<>();
     private final List<HostedSite> sites = new ArrayList<>();
     private final Placement placement;
     private Optional<Namespaces> namespaces = Optional.empty();
     private List<Host> hosts = List.of();
 
-    private Deployment(Placement placement) {
+    private HostedCluster(Placement placement) {
         this.placement = placement;
     }
 
     /** Sends the program and the cluster's files to each host; starts no node. Leaves nothing behind if it fails. */
-    static Deployment open(Placement placement, ClusterSetup setup, SignatureProvider crypto) throws IOException {
-        Deployment deployment = new Deployment(placement);
+    static HostedCluster open(Placement placement, ClusterSetup setup, SignatureProvider crypto) throws IOException {
+        HostedCluster hosted = new HostedCluster(placement);
         try {
-            deployment.deploy(setup, crypto);
-            return deployment;
+            hosted.deploy(setup, crypto);
+            return hosted;
         } catch (IOException | RuntimeException e) {
-            deployment.close();
+            hosted.close();
             throw e;
         }
     }
