@@ -1,9 +1,7 @@
 package org.tallystick.internal.sync;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,12 +36,16 @@ final class PeerHeights {
     }
 
     private final TreeMap<NodeId, Claim> claims = new TreeMap<>(); // one entry a connected peer
+    private PowerByHeight standing; // of all claims, by the validators last asked about; null before that
     private NodeId last;
     private long lastInLine;
 
     void connected(NodeId peer) {
         if (claims.putIfAbsent(peer, new Claim()) == null) {
             disappointed(peer); // a new connection must not be better than a fault
+            if (standing != null) {
+                standing.add(peer, 0);
+            }
         }
     }
 
@@ -61,7 +63,10 @@ final class PeerHeights {
     }
 
     void disconnected(NodeId peer) {
-        claims.remove(peer);
+        Claim claim = claims.remove(peer);
+        if (claim != null && standing != null) {
+            standing.remove(peer, claim.stands);
+        }
     }
 
     /** A peer says where it stands; false when it has said the same before, which is no reason to ask it again. */
@@ -69,6 +74,10 @@ final class PeerHeights {
         Claim claim = claims.get(peer);
         if (claim == null || claim.stands == height) {
             return false;
+        }
+        if (standing != null) {
+            standing.remove(peer, claim.stands);
+            standing.add(peer, height);
         }
         claim.height = height;
         claim.stands = height;
@@ -121,26 +130,11 @@ final class PeerHeights {
      * anything.
      */
     long credible(ValidatorSet validators) {
-        List<Stand> heights = new ArrayList<>();
-        claims.forEach((peer, claim) ->
-                validators.indexOf(peer).ifPresent(i -> heights.add(new Stand(claim.stands, validators.power(i)))));
-        return beyondLies(heights, validators);
-    }
-
-    /** The height that a validator claims, with its voting power. */
-    private record Stand(long height, long power) {}
-
-    /** The greatest height of some validators, less those that may all be lies; 0 when there are no others. */
-    private static long beyondLies(List<Stand> heights, ValidatorSet validators) {
-        heights.sort(Comparator.comparingLong(Stand::height).reversed());
-        long mayLie = validators.totalPower() / 3; // with more power than this, at least one is honest
-        for (Stand stand : heights) {
-            mayLie -= stand.power();
-            if (mayLie < 0) {
-                return stand.height();
-            }
+        if (standing == null || !standing.isOf(validators)) {
+            standing = new PowerByHeight(validators);
+            claims.forEach((peer, claim) -> standing.add(peer, claim.stands));
         }
-        return 0;
+        return standing.beyondLies();
     }
 
     /**
@@ -183,7 +177,7 @@ final class PeerHeights {
      * than a third of the voting power says that it has removed it, as that may be a lie.
      */
     long standsWithout(long height, ValidatorSet validators) {
-        List<Stand> heights = new ArrayList<>();
+        PowerByHeight pruned = new PowerByHeight(validators);
         for (Map.Entry<NodeId, Claim> entry : claims.entrySet()) {
             Claim claim = entry.getValue();
             boolean mayAnswer = !claim.passedOver || claim.failures < FAILURES_IN_GOOD_FAITH;
@@ -191,12 +185,10 @@ final class PeerHeights {
                 return 0;
             }
             if (claim.removed >= height) {
-                validators
-                        .indexOf(entry.getKey())
-                        .ifPresent(i -> heights.add(new Stand(claim.stands, validators.power(i))));
+                pruned.add(entry.getKey(), claim.stands);
             }
         }
-        return beyondLies(heights, validators);
+        return pruned.beyondLies();
     }
 
     /** The peer is passed over for a while, or until it says something new; how long, if it is still connected. */
