@@ -3,8 +3,6 @@ package org.tallystick.benchmarks.chain;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -22,6 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.fixture.BenchLedger;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.fixture.Transfers;
@@ -32,8 +31,8 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.Execution;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -42,8 +41,10 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
  * Executing a block of 1,000 payments of the example contract {@code Voucher}, loaded and under the brake as on a node;
- * payments a second on one thread. The limit is the same contract as the compiler wrote it. The example is compiled from its
- * source, so that this module does not wait for the examples in the build; run it inside the repository.
+ * payments a second on one thread. The limit is the same contract as the compiler wrote it. The state root is left to
+ * {@link ExecutionBenchmark}, as it would hide the difference.
+ *
+ * <p>The example is compiled from its source, so that this module does not wait for the examples in the build.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -79,7 +80,7 @@ public class VoucherBenchmark {
         ledger.makeFinal(ledger.build(loaded, scheme()));
         Random random = new Random(4);
         for (int i = 0; i < BLOCK; i++) {
-            CanonicalWriter pay = call("Pay").hash(account(ISSUER)).hash(account(random.nextInt(SHOPS)));
+            CanonicalWriter pay = encoded("Pay").hash(account(ISSUER)).hash(account(random.nextInt(SHOPS)));
             block.add(accounts.unsigned(
                     random.nextInt(HOLDERS), VOUCHER, pay.u64(1).toBytes()));
         }
@@ -89,10 +90,6 @@ public class VoucherBenchmark {
     }
 
     private Contract<?> compileVoucher() throws IOException, ReflectiveOperationException {
-        Path root = Path.of("").toAbsolutePath();
-        while (root.getParent() != null && !Files.exists(root.resolve(SOURCE))) {
-            root = root.getParent();
-        }
         classes = new TemporaryDirectory();
         String[] arguments = {
             "-g",
@@ -101,10 +98,10 @@ public class VoucherBenchmark {
             "17",
             "-d",
             classes.path().toString(),
-            root.resolve(SOURCE).toString()
+            Checkout.root().resolve(SOURCE).toString()
         };
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
-            throw new IllegalStateException(SOURCE + " cannot be compiled; run this inside the repository");
+            throw new IllegalStateException(SOURCE + " cannot be compiled");
         }
         host = new URLClassLoader(
                 new URL[] {classes.path().toUri().toURL()}, getClass().getClassLoader());
@@ -112,19 +109,19 @@ public class VoucherBenchmark {
     }
 
     private List<EncodedTransaction> scheme() {
-        List<CanonicalWriter> calls = new ArrayList<>(List.of(call("Open").i64(2 * Transfers.BEGIN)));
+        List<CanonicalWriter> calls = new ArrayList<>(List.of(encoded("Open").i64(2 * Transfers.BEGIN)));
         for (int shop = 0; shop < SHOPS; shop++) {
-            calls.add(call("Admit").hash(account(shop)));
+            calls.add(encoded("Admit").hash(account(shop)));
         }
         for (int holder = 0; holder < HOLDERS; holder++) {
-            calls.add(call("Issue").hash(account(holder)).u64(1_000_000));
+            calls.add(encoded("Issue").hash(account(holder)).u64(1_000_000));
         }
         return calls.stream()
                 .map(call -> accounts.unsigned(ISSUER, VOUCHER, call.toBytes()))
                 .toList();
     }
 
-    private static CanonicalWriter call(String name) {
+    private static CanonicalWriter encoded(String name) {
         return new CanonicalWriter(128).raw(Bytes.utf8(name + '\0'));
     }
 
@@ -135,15 +132,15 @@ public class VoucherBenchmark {
     /** Without instrumentation. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
-    public BlockState.Executed rawClasses() {
-        return ledger.execute(plain, block);
+    public Execution rawClasses() {
+        return ledger.call(plain, block);
     }
 
-    /** Runs the loaded contract and makes the tree after it, with its root. */
+    /** Runs the loaded contract, with the account rules around each call. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
-    public BlockState.Executed execute() {
-        return ledger.execute(loaded, block);
+    public Execution call() {
+        return ledger.call(loaded, block);
     }
 
     /** Closes the ledger, and removes the classes. */

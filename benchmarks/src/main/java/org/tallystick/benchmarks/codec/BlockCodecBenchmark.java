@@ -1,6 +1,5 @@
 package org.tallystick.benchmarks.codec;
 
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -16,13 +15,12 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Bodies of blocks of 1,000 transfers; the figures are transfers a second, on one thread. */
+/** Decoding bodies of blocks of 1,000 transfers; the figures are transfers a second, on one thread. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -32,36 +30,25 @@ import org.tallystick.model.Hash;
 public class BlockCodecBenchmark {
     private static final int SIZE = 1_000;
 
-    private final MessageDigest digest = Sha256.digest();
-    private List<EncodedTransaction> transactions = List.of();
     private Bytes body = Bytes.EMPTY;
-    private byte[] encodedTransaction = {};
+    private TransactionHashes hashes;
 
     /** Makes the block. */
     @Setup
     public void prepare() {
-        transactions = new Transfers(Hash.ZERO, SIZE).next(SIZE);
+        List<EncodedTransaction> transactions = new Transfers(Hash.ZERO, SIZE).next(SIZE);
         body = BlockCodec.encodeBody(transactions);
-        encodedTransaction = transactions.get(0).bytes().toArray();
+        hashes = new TransactionHashes(transactions.get(0));
     }
 
-    /** The JDK's SHA-256 twice over each. */
+    /** The digests of the id and the leaf of each. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public byte[] rawTwoHashes() {
-        byte[] last = encodedTransaction;
-        for (int i = 0; i < SIZE; i++) {
-            digest.digest(encodedTransaction);
-            last = digest.digest(encodedTransaction);
+        for (int i = 1; i < SIZE; i++) {
+            hashes.compute();
         }
-        return last;
-    }
-
-    /** Puts encoded transactions together. */
-    @Benchmark
-    @OperationsPerInvocation(SIZE)
-    public Bytes encode() {
-        return BlockCodec.encodeBody(transactions);
+        return hashes.compute();
     }
 
     /** Decodes the transactions. */

@@ -21,7 +21,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
-/** The codec that follows from a contract's records, beside one that is written by hand for the same call. */
+/** The codec that follows from a contract's records, beside one that is written by hand, which is its limit. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -58,7 +58,7 @@ public class RecordCodecBenchmark {
 
     /** Encodes by hand. */
     @Benchmark
-    public Bytes encodeByHand() {
+    public Bytes rawEncode() {
         return handwritten(transfer);
     }
 
@@ -70,7 +70,7 @@ public class RecordCodecBenchmark {
 
     /** Decodes by hand. */
     @Benchmark
-    public Object decodeByHand() throws MalformedException {
+    public Object rawDecode() throws MalformedException {
         CanonicalReader in = CanonicalReader.of(byHand);
         if (in.u8("kind") != 2) {
             throw new MalformedException("not a transfer");

@@ -1,6 +1,5 @@
 package org.tallystick.benchmarks.codec;
 
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -15,7 +14,6 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -28,8 +26,8 @@ import org.tallystick.model.Hash;
 @Measurement(iterations = 5, time = 1)
 @Fork(2)
 public class TransactionCodecBenchmark {
-    private final MessageDigest digest = Sha256.digest();
     private EncodedTransaction transaction = new Transfers(Hash.ZERO, 2).next(0, 1);
+    private TransactionHashes hashes = new TransactionHashes(transaction);
     private byte[] bytes = transaction.bytes().toArray();
     private Bytes longer = Bytes.EMPTY;
     private Bytes badLength = Bytes.EMPTY;
@@ -43,11 +41,10 @@ public class TransactionCodecBenchmark {
         badLength = Bytes.wrap(spoilt);
     }
 
-    /** The JDK's SHA-256 twice over what is encoded. */
+    /** The digests of its id and its leaf. */
     @Benchmark
     public byte[] rawTwoHashes() {
-        digest.digest(bytes);
-        return digest.digest(bytes);
+        return hashes.compute();
     }
 
     /** Encodes a transaction. */

@@ -1,6 +1,5 @@
 package org.tallystick.benchmarks.hashing;
 
-import java.security.MessageDigest;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -30,7 +29,6 @@ public class HashBenchmark {
     @Param({"64", "256", "1024", "1048576"})
     public int size;
 
-    private final MessageDigest digest = Sha256.digest();
     private byte[] array = {};
     private Bytes bytes = Bytes.EMPTY;
 
@@ -44,8 +42,14 @@ public class HashBenchmark {
 
     /** The JDK's, one digest used again and again. */
     @Benchmark
-    public byte[] rawSha256() {
-        return digest.digest(array);
+    public byte[] rawJdk(BareDigests.OfJdk bare) {
+        return bare.digest.digest(array);
+    }
+
+    /** The native provider's, in the same way. */
+    @Benchmark
+    public byte[] rawCorretto(BareDigests.OfCorretto bare) {
+        return bare.digest.digest(array);
     }
 
     /** As the ledger hashes a value. */

@@ -2,10 +2,10 @@ package org.tallystick.benchmarks.hashing;
 
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -17,7 +17,6 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -39,34 +38,38 @@ public class MerkleBenchmark {
     @Param({"100", "1000", "10000"})
     public int leaves;
 
-    private final MessageDigest digest = Sha256.digest();
     private final byte[] node = new byte[1 + 2 * Hash.SIZE];
     private final byte[] out = new byte[Hash.SIZE];
-    private List<Bytes> data = List.of();
-    private List<Hash> hashes = List.of();
-    private byte[][] prefixed = {};
+    private byte[] array = {};
+    private Bytes bytes = Bytes.EMPTY;
+    private List<MerkleTree.Range> ranges = List.of();
 
     /** Makes the leaves. */
     @Setup
     public void prepare() {
-        Random random = new Random(1);
-        data = new ArrayList<>(leaves);
-        prefixed = new byte[leaves][];
-        for (int i = 0; i < leaves; i++) {
-            byte[] leaf = new byte[LEAF_BYTES];
-            random.nextBytes(leaf);
-            data.add(Bytes.copyOf(leaf));
-            prefixed[i] = new byte[1 + LEAF_BYTES];
-            System.arraycopy(leaf, 0, prefixed[i], 1, LEAF_BYTES);
-        }
-        hashes = data.stream().map(MerkleTree::leafHash).toList();
+        array = new byte[1 + leaves * LEAF_BYTES];
+        new Random(1).nextBytes(array);
+        bytes = Bytes.copyOf(array);
+        ranges = IntStream.range(0, leaves)
+                .mapToObj(leaf -> new MerkleTree.Range(leaf * LEAF_BYTES, LEAF_BYTES))
+                .toList();
     }
 
     /** The JDK's digests alone. */
     @Benchmark
-    public byte[] rawSha256() throws DigestException {
-        for (byte[] leaf : prefixed) {
-            digest.update(leaf, 0, leaf.length);
+    public byte[] rawJdk(BareDigests.OfJdk bare) throws DigestException {
+        return digestAll(bare.digest);
+    }
+
+    /** The native provider's digests alone. */
+    @Benchmark
+    public byte[] rawCorretto(BareDigests.OfCorretto bare) throws DigestException {
+        return digestAll(bare.digest);
+    }
+
+    private byte[] digestAll(MessageDigest digest) throws DigestException {
+        for (int leaf = 0; leaf < leaves; leaf++) {
+            digest.update(array, leaf * LEAF_BYTES, 1 + LEAF_BYTES);
             digest.digest(out, 0, Hash.SIZE);
         }
         for (int i = 1; i < leaves; i++) {
@@ -76,15 +79,9 @@ public class MerkleBenchmark {
         return out;
     }
 
-    /** From the leaves. */
+    /** As a node hashes the transactions or the receipts of a block, which stand in one string of bytes. */
     @Benchmark
     public Hash root() {
-        return MerkleTree.rootOfLeaves(data);
-    }
-
-    /** From the hashes of the leaves, which transactions carry. */
-    @Benchmark
-    public Hash rootOfHashes() {
-        return MerkleTree.root(hashes);
+        return MerkleTree.root(MerkleTree.leafHashes(bytes, ranges));
     }
 }

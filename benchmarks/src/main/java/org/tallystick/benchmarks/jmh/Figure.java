@@ -78,6 +78,20 @@ record Figure(
         return isRate ? score / other.score : other.score / score;
     }
 
+    /** The microseconds that one operation takes. */
+    double micros() {
+        String time = isRate ? unit.substring("ops/".length()) : unit.substring(0, unit.indexOf('/'));
+        double unitMicros = switch (time) {
+            case "ns" -> 1e-3;
+            case "us" -> 1;
+            case "ms" -> 1e3;
+            case "s" -> 1e6;
+            case "min" -> 60e6;
+            default -> throw new IllegalStateException("JMH has no unit " + unit);
+        };
+        return isRate ? unitMicros / score : unitMicros * score;
+    }
+
     /** Suite, method and parameters. */
     String title() {
         return (suite + "." + name + " " + parameters).trim();

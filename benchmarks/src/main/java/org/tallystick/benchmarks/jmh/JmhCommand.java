@@ -11,13 +11,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.ExitStatus;
 import picocli.CommandLine.Command;
@@ -36,17 +40,21 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {
+            "  bench.sh jmh hot-path                  the four steps of every transaction",
             "  bench.sh jmh -l                        list the benchmarks",
             "  bench.sh jmh crypto -f 1 -wi 2 -i 3    a quick look at signatures"
         })
 public final class JmhCommand implements Callable<Integer> {
+    private static final String HOT_PATH = "hot-path";
+
     @Spec
     private CommandSpec spec;
 
     @Parameters(
             paramLabel = "ARGUMENT",
-            description = "A regular expression for the names of benchmarks, and JMH's own options. Default: all"
-                    + " benchmarks, which takes long.")
+            description = "A regular expression for the names of benchmarks, and JMH's own options. The name"
+                    + " hot-path stands for a short run of hashing, decoding, validation and a contract's call."
+                    + " Default: all benchmarks, which takes long.")
     private List<String> arguments = new ArrayList<>();
 
     private JmhCommand() {}
@@ -61,16 +69,40 @@ public final class JmhCommand implements Callable<Integer> {
         Path result =
                 Path.of(given.getResult().orElse(Checkout.target("jmh.json").toString()));
         Files.createDirectories(result.toAbsolutePath().getParent());
-        Options options = new OptionsBuilder()
+        if (given.getIncludes().contains(HOT_PATH)) {
+            runHotPath(given, result);
+        } else {
+            new Runner(options(given, result).build()).run();
+            report(Figure.read(result));
+        }
+        return ExitStatus.PASSED;
+    }
+
+    private static ChainedOptionsBuilder options(Options given, Path result) {
+        return new OptionsBuilder()
                 .parent(given)
                 .addProfiler(GCProfiler.class)
                 .jvmArgsAppend("-Xmx2g", "--enable-native-access=ALL-UNNAMED")
                 .resultFormat(ResultFormatType.JSON)
-                .result(result.toString())
-                .build();
-        new Runner(options).run();
-        report(Figure.read(result));
-        return ExitStatus.PASSED;
+                .result(result.toString());
+    }
+
+    /** Each step has its own warm-up, and so its own run of JMH. The file of results holds those of all so far. */
+    private void runHotPath(Options given, Path result) throws IOException, RunnerException {
+        if (given.getIncludes().size() > 1) {
+            throw new ParameterException(spec.commandLine(), HOT_PATH + " cannot be combined with other names.");
+        }
+        say("%s", HotPathStep.HEADING);
+        List<RunResult> results = new ArrayList<>();
+        for (HotPathStep step : HotPathStep.ALL) {
+            Options options = step.select(options(given, result), given)
+                    .verbosity(given.verbosity().orElse(VerboseMode.SILENT))
+                    .build();
+            results.addAll(new Runner(options).run());
+            ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())
+                    .writeOut(results);
+            say("%s", step.line(Figure.read(result)));
+        }
     }
 
     private CommandLineOptions parseArguments() {

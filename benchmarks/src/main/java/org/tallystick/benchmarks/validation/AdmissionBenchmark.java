@@ -1,5 +1,7 @@
 package org.tallystick.benchmarks.validation;
 
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.BenchLedger;
+import org.tallystick.benchmarks.fixture.Corretto;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureCheck;
@@ -34,7 +37,8 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
  * The full validation of transfers: all that needs no state, and then the account rules against the state on admission
- * to the mempool. 6,400 transfers of 1,600 accounts, of which nothing is remembered; one thread.
+ * to the mempool. 6,400 transfers of 1,600 accounts in batches of 64, on one thread, with a node's default verifier.
+ * It knows the keys, but none of the transfers. The limits are bare verifications of the same signatures.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -47,8 +51,9 @@ public class AdmissionBenchmark {
     private static final int SIZE = 100 * ROUND;
     private static final int ACCOUNTS = SIZE / 4;
 
-    private final SignatureVerifier bare = SignatureProvider.PORTABLE.verifier();
-    private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+    private final SignatureVerifier bare = SignatureProvider.AUTO.verifier();
+    private final SignatureVerifier verifier = SignatureProvider.AUTO.verifier();
+    private final List<PublicKey> keys = new ArrayList<>();
     private BenchLedger ledger;
     private List<byte[]> received = List.of();
     private List<SignatureCheck> signatures = List.of();
@@ -57,7 +62,7 @@ public class AdmissionBenchmark {
 
     /** Makes the ledger and the transfers. */
     @Setup
-    public void prepare() {
+    public void prepare() throws GeneralSecurityException {
         ledger = new BenchLedger(new InMemoryStorage(), verifier);
         Transfers transfers = new Transfers(BenchLedger.chainId(), ACCOUNTS + 1);
         ledger.fund(transfers);
@@ -67,6 +72,9 @@ public class AdmissionBenchmark {
         }
         received = made.stream().map(each -> each.bytes().toArray()).toList();
         signatures = Transfers.signatures(BenchLedger.chainId(), made);
+        for (SignatureCheck check : signatures.subList(0, ACCOUNTS)) {
+            keys.add(Corretto.key(check.key().encoded().toArray()));
+        }
     }
 
     /** Forgets all. */
@@ -83,6 +91,21 @@ public class AdmissionBenchmark {
         boolean good = true;
         for (int from = 0; from < SIZE; from += ROUND) {
             good &= bare.allGood(signatures.subList(from, from + ROUND));
+        }
+        return good;
+    }
+
+    /** The native provider's verification, one by one, its key objects at hand. */
+    @Benchmark
+    @OperationsPerInvocation(SIZE)
+    public boolean rawCorretto(StatelessBenchmark.Native bareNative) throws GeneralSecurityException {
+        boolean good = true;
+        for (int i = 0; i < SIZE; i++) {
+            SignatureCheck check = signatures.get(i);
+            good &= bareNative.corretto.verify(
+                    keys.get(i % ACCOUNTS),
+                    check.message().toArray(),
+                    check.signature().toArray());
         }
         return good;
     }

@@ -51,8 +51,8 @@ public abstract class StatelessBenchmark {
     public int accounts;
 
     private final AtomicInteger next = new AtomicInteger();
-    private final TransactionValidator checks = Transfers.checks(Hash.ZERO, SignatureProvider.PORTABLE.verifier());
-    private final SignatureVerifier bare = SignatureProvider.PORTABLE.verifier();
+    private final TransactionValidator checks = Transfers.checks(Hash.ZERO, SignatureProvider.AUTO.verifier());
+    private final SignatureVerifier bare = SignatureProvider.AUTO.verifier();
     private List<byte[]> received = List.of();
     private List<SignatureCheck> signatures = List.of();
     private List<PublicKey> keys = List.of();
@@ -63,7 +63,7 @@ public abstract class StatelessBenchmark {
     /** The native provider, one for each thread. */
     @State(Scope.Thread)
     public static class Native {
-        private Corretto corretto;
+        Corretto corretto;
 
         /** Loads it. */
         @Setup

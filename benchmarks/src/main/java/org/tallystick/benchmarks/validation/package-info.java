@@ -1,2 +1,2 @@
-/** What a transaction costs on its way through the door. */
+/** What the admission of a transaction costs. */
 package org.tallystick.benchmarks.validation;

@@ -1,0 +1,39 @@
+package org.tallystick.benchmarks.hashing;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.tallystick.benchmarks.fixture.Corretto;
+
+/** The limits of hashing: SHA-256 straight from its providers, whichever of them the ledger has chosen. */
+public final class BareDigests {
+    private static final String ALGORITHM = "SHA-256";
+
+    private BareDigests() {}
+
+    /** The JDK's digest. */
+    @State(Scope.Thread)
+    public static class OfJdk {
+        MessageDigest digest;
+
+        /** Looks it up. */
+        @Setup
+        public void load() throws GeneralSecurityException {
+            digest = MessageDigest.getInstance(ALGORITHM, "SUN");
+        }
+    }
+
+    /** The native provider's digest. Where that provider is missing, only the benchmarks with this state fail. */
+    @State(Scope.Thread)
+    public static class OfCorretto {
+        MessageDigest digest;
+
+        /** Loads it. */
+        @Setup
+        public void load() throws ReflectiveOperationException, GeneralSecurityException {
+            digest = MessageDigest.getInstance(ALGORITHM, Corretto.provider());
+        }
+    }
+}
