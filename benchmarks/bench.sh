@@ -58,6 +58,7 @@ case "${1:-} ${2:-}" in
     ;;
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
+'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory
 'lab '* | 'mutants '*) flags='-Xmx1500m -XX:+UseParallelGC' ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;

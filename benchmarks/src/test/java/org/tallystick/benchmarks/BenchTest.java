@@ -88,7 +88,9 @@ class BenchTest {
                 "CONTRIBUTING.md",
                 "ledger-core/docs/reference/performance.md",
                 "ledger-core/docs/extend/real-networks.md",
-                "ledger-core/docs/extend/lab.md")) {
+                "ledger-core/docs/extend/lab.md",
+                "ledger-core/docs/extend/simplex.md",
+                "ledger-core/docs/extend/hot-path.md")) {
             Matcher matcher =
                     DOCUMENTED_COMMAND.matcher(Files.readString(Checkout.root().resolve(document)));
             matcher.results().forEach(match -> commands.add(match.group(1).strip()));

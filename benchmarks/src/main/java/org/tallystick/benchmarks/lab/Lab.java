@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             AttachmentsCommand.class,
             WanCommand.class,
             CompareCommand.class,
+            SimplexCommand.class,
             LabClusterCommand.class
         },
         footer = "%nledger-core/docs/extend/lab.md lists the networks, faults and checks.")

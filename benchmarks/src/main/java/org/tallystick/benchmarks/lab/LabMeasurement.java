@@ -1,5 +1,7 @@
 package org.tallystick.benchmarks.lab;
 
+import static org.tallystick.benchmarks.lab.Figures.round;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.LinkedHashMap;
@@ -128,9 +130,5 @@ final class LabMeasurement {
 
     private String verdict(Predicate<String> breaksProperty) {
         return result.violations().stream().anyMatch(breaksProperty) ? "violated" : "held";
-    }
-
-    private static double round(double value) {
-        return Math.round(value * 1000) / 1000.0;
     }
 }

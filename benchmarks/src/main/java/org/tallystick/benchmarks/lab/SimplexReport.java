@@ -1,0 +1,148 @@
+package org.tallystick.benchmarks.lab;
+
+import static org.tallystick.benchmarks.lab.Figures.round;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import org.tallystick.benchmarks.lab.ResultPage.Column;
+import org.tallystick.benchmarks.lab.SimplexCase.Leaders;
+
+/**
+ * Sets measured rows beside the values of the Simplex paper, as a table in Markdown and as a page with charts.
+ *
+ * @param rows at least one; all have the same delay and bound
+ */
+record SimplexReport(List<SimplexRow> rows) {
+    /** Lemma 3.5, in message delays. */
+    private static final int PAPER_BLOCK_TIME = 2;
+
+    private static final int PAPER_PROPOSAL_CONFIRMATION = 3;
+
+    /** Lemma 3.7: the most multicasts of a validator in a view. */
+    private static final int PAPER_MULTICASTS = 4;
+
+    private static final String VALIDATORS = "validators";
+    private static final String DELAYS = "message delays";
+    private static final String HEAD = """
+            | leaders | validators | block time (2) | proposal final (3) | slowest transaction | crashed view | \
+            view-based liveness | multicasts (4) | messages a block | kB a block |
+            |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
+            """;
+
+    /** The table, with the paper's values in brackets. */
+    String table() {
+        StringBuilder table = new StringBuilder(HEAD);
+        for (SimplexRow row : rows) {
+            SimplexCase setting = row.setting();
+            table.append(String.format(
+                    Locale.ROOT,
+                    "| %s | %d | %.2f | %.2f | %s | %s | %s | %.2f | %,d | %,d |\n",
+                    setting.leaders().label(),
+                    setting.validators(),
+                    row.blockTime(),
+                    row.proposalConfirmation(),
+                    beside(row.longestConfirmation(), setting.paperConfirmation()),
+                    row.crashedView().isPresent()
+                            ? beside(row.crashedView().getAsDouble(), setting.paperCrashedView())
+                            : "",
+                    beside(row.viewLiveness(), setting.paperViewLiveness()),
+                    row.multicasts(),
+                    row.messagesPerBlock(),
+                    Math.round(row.bytesPerBlock() / 1000.0)));
+        }
+        return table.toString();
+    }
+
+    private static String beside(double measured, double paper) {
+        return String.format(Locale.ROOT, paper == Math.rint(paper) ? "%.2f (%.0f)" : "%.2f (%.2f)", measured, paper);
+    }
+
+    /** The charts, and all figures for CSV and JSON. */
+    ResultPage page() {
+        SimplexCase any = rows.get(0).setting();
+        List<Map<String, Object>> results =
+                rows.stream().map(SimplexReport::figures).toList();
+        return new ResultPage(
+                "The engine bft beside the Simplex paper",
+                List.of(
+                        "Every message takes δ = " + any.delay().toMillis() + " ms. The view timeout is 3Δ, with Δ = "
+                                + any.bound().toMillis() + " ms. Times are in multiples of δ.",
+                        "The paper is Chan and Pass, Simplex Consensus, TCC 2023. Its values are upper bounds."
+                                + " ledger-core/docs/extend/simplex.md defines each figure and explains the differences."),
+                List.of(
+                        honestChart(),
+                        crashedChart(),
+                        trafficChart("Consensus messages a block", "messages", SimplexRow::messagesPerBlock),
+                        trafficChart("Consensus traffic a block", "kB", row -> row.bytesPerBlock() / 1000.0)),
+                results.get(0).keySet().stream().map(Column::of).toList(),
+                results);
+    }
+
+    private Chart honestChart() {
+        Chart chart = new Chart("Honest leaders", VALIDATORS, DELAYS).logarithmic(true, false);
+        for (SimplexRow row : rows) {
+            SimplexCase setting = row.setting();
+            if (setting.leaders() == Leaders.HONEST) {
+                chart.limit("paper: block time", PAPER_BLOCK_TIME);
+                chart.limit("paper: proposal", PAPER_PROPOSAL_CONFIRMATION);
+                chart.limit("paper: transaction", setting.paperConfirmation());
+                chart.add("block time", setting.validators(), row.blockTime());
+                chart.add("proposal final", setting.validators(), row.proposalConfirmation());
+                chart.add("slowest transaction", setting.validators(), row.longestConfirmation());
+            }
+        }
+        return chart;
+    }
+
+    private Chart crashedChart() {
+        Chart chart = new Chart("From the start of a view to the next final block", VALIDATORS, DELAYS)
+                .logarithmic(true, false);
+        chart.limit("paper: 3.5δ + 1.5Δ", 3 + rows.get(0).setting().paperCrashedView() / 2);
+        chart.limit("paper: honest", PAPER_PROPOSAL_CONFIRMATION);
+        rows.forEach(
+                row -> chart.add(row.setting().leaders().label(), row.setting().validators(), row.viewLiveness()));
+        return chart;
+    }
+
+    private Chart trafficChart(String title, String unit, ToDoubleFunction<SimplexRow> figure) {
+        Chart chart = new Chart(title, VALIDATORS, unit).logarithmic(true, true);
+        for (SimplexRow row : rows) {
+            SimplexCase setting = row.setting();
+            if (setting.leaders().isAsInPaper()) { // the other two lines would lie on these
+                chart.add(setting.leaders().label(), setting.validators(), figure.applyAsDouble(row));
+            }
+        }
+        return chart;
+    }
+
+    private static Map<String, Object> figures(SimplexRow row) {
+        SimplexCase setting = row.setting();
+        boolean hasCrashes = row.crashedView().isPresent();
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("leaders", setting.leaders().label());
+        figures.put("validators", setting.validators());
+        figures.put("crashed", setting.crashed());
+        figures.put("delay_ms", setting.delay().toMillis());
+        figures.put("bound_ms", setting.bound().toMillis());
+        figures.put("views", setting.endView() - setting.firstView());
+        figures.put("block_time", round(row.blockTime()));
+        figures.put("paper_block_time", PAPER_BLOCK_TIME);
+        figures.put("proposal_confirmation", round(row.proposalConfirmation()));
+        figures.put("paper_proposal_confirmation", PAPER_PROPOSAL_CONFIRMATION);
+        figures.put("mean_confirmation", round(row.meanConfirmation()));
+        figures.put("longest_confirmation", round(row.longestConfirmation()));
+        figures.put("paper_longest_confirmation", round(setting.paperConfirmation()));
+        figures.put("crashed_view", hasCrashes ? round(row.crashedView().getAsDouble()) : null);
+        figures.put("paper_crashed_view", hasCrashes ? round(setting.paperCrashedView()) : null);
+        figures.put("view_liveness", round(row.viewLiveness()));
+        figures.put("paper_view_liveness", round(setting.paperViewLiveness()));
+        figures.put("multicasts", round(row.multicasts()));
+        figures.put("paper_multicasts", PAPER_MULTICASTS);
+        figures.put("messages_per_block", row.messagesPerBlock());
+        figures.put("bytes_per_block", row.bytesPerBlock());
+        return figures;
+    }
+}
