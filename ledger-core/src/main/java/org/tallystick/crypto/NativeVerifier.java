@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Signature;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.Ed25519Rules;
@@ -17,11 +17,12 @@ import org.tallystick.internal.crypto.ed25519.Pool;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
 
 /**
- * Puts a native provider in front of the reference where it is faster. The provider checks the equation without the
- * cofactor, which implies the one with it: what it accepts is good. What it rejects is put to the reference, and so is
- * everything that the rules reject.
+ * Gives single signatures to a native provider, which is fast from the first call, and batches to the reference. The
+ * provider checks the equation without the cofactor, which implies the one with it: what it accepts is good. What it
+ * rejects is put to the reference.
  */
 final class NativeVerifier implements SignatureVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(NativeVerifier.class);
@@ -29,80 +30,43 @@ final class NativeVerifier implements SignatureVerifier {
     private static final int BATCH = 4;
 
     private final Ed25519Verifier reference = new Ed25519Verifier();
-    private final AtomicInteger untilLoad;
-    private volatile Pool<Tools> tools; // null while nothing is loaded, and for good when that fails
-
-    private NativeVerifier(int untilLoad) {
-        this.untilLoad = new AtomicInteger(untilLoad);
-    }
+    private final Pool<Tools> tools;
 
     /** With a given provider, which is not tested. */
     NativeVerifier(Provider provider) {
-        this(0);
         tools = new Pool<>(IDLE, () -> new Tools(provider));
     }
 
-    /** Loads the provider and tries it out; throws when it is not there or does not work. */
-    static NativeVerifier loaded() {
-        NativeVerifier verifier = new NativeVerifier(0);
-        verifier.load();
+    /** Verifies with a provider, once that has told a good signature from a bad one; throws when it does not. */
+    static NativeVerifier of(Provider provider) {
+        NativeVerifier verifier = new NativeVerifier(provider);
+        PrivateKey signer = PrivateKey.fromSeed(new byte[Ed25519Rules.KEY_SIZE]);
+        byte[] message = {1, 2, 3};
+        Bytes signature = signer.sign(message);
+        boolean good = verifier.accepts(signer.publicKey(), message, signature);
+        message[0]++;
+        if (!good || verifier.accepts(signer.publicKey(), message, signature)) {
+            throw new LedgerException(provider + " verifies signatures incorrectly");
+        }
+        LOG.info("{} checks single signatures", provider);
         return verifier;
     }
 
-    /**
-     * Loads the provider when it has been wanted so often, on the thread that wants it then; until then, and if it does
-     * not work, the reference does everything.
-     */
-    static NativeVerifier loadedAfter(int wanted) {
-        return new NativeVerifier(wanted);
-    }
-
-    private void load() {
-        Provider provider = NativeProvider.load();
-        Pool<Tools> pool = new Pool<>(IDLE, () -> new Tools(provider));
-        PrivateKey signer = PrivateKey.fromSeed(new byte[Ed25519Rules.KEY_SIZE]);
-        byte[] key = signer.publicKey().encoded().toArray();
-        byte[] message = {1, 2, 3};
-        byte[] signature = signer.sign(message).toArray();
-        boolean good = accepts(pool, key, message, signature);
-        message[0]++;
-        if (!good || accepts(pool, key, message, signature)) {
-            throw new LedgerException(provider + " verifies signatures incorrectly");
+    /** The same, or the reference alone when the provider cannot be loaded, or does not work. */
+    static SignatureVerifier orReference(Supplier<Provider> provider) {
+        try {
+            return of(provider.get());
+        } catch (LedgerException e) {
+            LOG.info("signatures are checked without a native provider: {}", e.getMessage());
+            return new Ed25519Verifier();
         }
-        tools = pool;
-        LOG.info("{} checks single signatures of unknown keys", provider);
-    }
-
-    /** What the provider is used with, or null when the reference is to do it. */
-    private Pool<Tools> tools() {
-        if (untilLoad.get() > 0 && untilLoad.decrementAndGet() == 0) { // true once, for one thread
-            try {
-                load();
-            } catch (LedgerException e) {
-                LOG.info("signatures are checked without a native provider: {}", e.getMessage());
-            }
-        }
-        return tools;
-    }
-
-    /** Whether the provider is in use. */
-    boolean isLoaded() {
-        return tools != null;
     }
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Bytes signature) {
-        if (!Ed25519Rules.admissible(key.encoded(), signature)) {
-            return false;
-        }
-        if (!reference.remembers(key)) {
-            Pool<Tools> pool = tools();
-            if (pool != null && accepts(pool, key.encoded().toArray(), message, signature.toArray())) {
-                reference.noteGood(key);
-                return true;
-            }
-        }
-        return reference.verify(key, message, signature);
+        return key.scheme() == SignatureScheme.ED25519
+                && Ed25519Rules.admissible(key.encoded(), signature)
+                && (accepts(key, message, signature) || reference.verify(key, message, signature));
     }
 
     @Override
@@ -111,15 +75,16 @@ final class NativeVerifier implements SignatureVerifier {
     }
 
     /** Whether the provider accepts; any trouble that it has counts as a no. */
-    private static boolean accepts(Pool<Tools> pool, byte[] key, byte[] message, byte[] signature) {
+    private boolean accepts(PublicKey key, byte[] message, Bytes signature) {
         try {
-            Tools own = pool.take();
-            own.signature.initVerify(own.keys.generatePublic(SelfSignedCertificate.keySpec(key)));
+            Tools own = tools.take();
+            own.signature.initVerify(own.keys.generatePublic(
+                    SelfSignedCertificate.keySpec(key.encoded().toArray())));
             own.signature.update(message);
-            boolean accepted = own.signature.verify(signature);
-            pool.give(own);
+            boolean accepted = own.signature.verify(signature.toArray());
+            tools.give(own);
             return accepted;
-        } catch (GeneralSecurityException | RuntimeException e) {
+        } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
             return false; // such as a key that is no point. The tools are in an unknown state, and are not used again
         }
     }

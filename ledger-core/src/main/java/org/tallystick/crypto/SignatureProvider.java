@@ -8,21 +8,13 @@ public enum SignatureProvider {
     /** The library's own, on every platform; BouncyCastle's for signing. */
     PORTABLE,
     /**
-     * Amazon's Corretto provider for single signatures of keys that have not come before, and the library's own for batches
-     * and known keys, at which it is faster; for signing, Corretto at three times the speed. Requires
-     * AmazonCorrettoCryptoProvider, in the variant for the platform, on the class path. It is loaded at once, which takes
-     * some tenths of a second.
+     * Amazon's Corretto provider for signing and for single signatures, since it needs no warm JVM; the library's own for
+     * batches, at which it is faster. Requires AmazonCorrettoCryptoProvider, in the variant for the platform, on the class
+     * path. Loading it takes some tenths of a second, and starts threads of its own that last as long as the JVM.
      */
     NATIVE,
-    /**
-     * Like {@link #NATIVE} where that is there and works, otherwise {@link #PORTABLE}. For checking it is loaded only
-     * after {@value #WORTH_LOADING} signatures for which it would have been used, when it would have saved the time that
-     * loading takes; one check takes that long then. A node that was not asked for it votes without it.
-     */
+    /** Like {@link #NATIVE} where that is on the class path and works, otherwise {@link #PORTABLE}. */
     AUTO;
-
-    /** Loading takes about 260 ms of processor time, and a signature 7 µs less than without. */
-    static final int WORTH_LOADING = 40_000;
 
     /**
      * Makes a verifier.
@@ -32,8 +24,9 @@ public enum SignatureProvider {
     public SignatureVerifier verifier() {
         return switch (this) {
             case PORTABLE -> new Ed25519Verifier();
-            case NATIVE -> NativeVerifier.loaded();
-            case AUTO -> NativeProvider.isThere() ? NativeVerifier.loadedAfter(WORTH_LOADING) : new Ed25519Verifier();
+            case NATIVE -> NativeVerifier.of(NativeProvider.load());
+            case AUTO ->
+                NativeProvider.isThere() ? NativeVerifier.orReference(NativeProvider::load) : new Ed25519Verifier();
         };
     }
 

@@ -37,23 +37,23 @@ class SignatureProviderTest {
     }
 
     @Test
-    void theNativeProviderIsLoadedWhenItIsWorthIt() {
+    void theNativeProviderIsUsedFromTheFirstSignature() {
         assumeTrue(NATIVE_IS_BUILT);
         assertThat(SignatureProvider.AUTO.verifier()).isInstanceOf(NativeVerifier.class);
-        NativeVerifier verifier = NativeVerifier.loadedAfter(3);
-        for (int i = 0; i < 5; i++) {
-            assertThat(verifier.isLoaded()).isEqualTo(i >= 3);
-            PrivateKey another = PrivateKey.fromSeed(Sha256.hash(new byte[i]).toArray());
-            assertThat(verifier.verify(another.publicKey(), message, another.sign(message)))
-                    .isTrue();
-        }
+    }
+
+    @Test
+    void aProviderThatFailsItsTrialIsLeftOut() {
+        assertThatThrownBy(() -> NativeVerifier.of(empty())).hasMessageContaining("incorrectly");
+        SignatureVerifier verifier = NativeVerifier.orReference(SignatureProviderTest::empty);
+        assertThat(verifier).isNotInstanceOf(NativeVerifier.class);
+        assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
     }
 
     @Test
     void noProviderIsRegisteredWithTheJvm() {
         assumeTrue(NATIVE_IS_BUILT);
-        assertThat(((NativeVerifier) SignatureProvider.NATIVE.verifier()).isLoaded())
-                .isTrue();
+        assertThat(SignatureProvider.NATIVE.verifier()).isInstanceOf(NativeVerifier.class);
         assertThat(Security.getProviders())
                 .extracting(Provider::getName)
                 .doesNotContain("AmazonCorrettoCryptoProvider");
@@ -61,13 +61,16 @@ class SignatureProviderTest {
 
     @Test
     void aProviderThatHasNothingChangesNoVerdict() {
-        Provider empty = new Provider("empty", "1", "has no algorithm") {
-            private static final long serialVersionUID = 1;
-        };
-        SignatureVerifier verifier = new NativeVerifier(empty);
+        SignatureVerifier verifier = new NativeVerifier(empty());
         assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
         assertThat(verifier.verify(signer.publicKey(), new byte[3], signature)).isFalse();
         SignatureCheck check = new SignatureCheck(signer.publicKey(), Bytes.copyOf(message), signature);
         assertThat(verifier.verifyAll(List.of(check, check))).containsExactly(true, true);
+    }
+
+    private static Provider empty() {
+        return new Provider("empty", "1", "has no algorithm") {
+            private static final long serialVersionUID = 1;
+        };
     }
 }

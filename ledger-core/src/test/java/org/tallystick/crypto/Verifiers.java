@@ -24,7 +24,7 @@ final class Verifiers {
         all.put("portable", (key, message, signature) -> new Ed25519Verifier().verify(key, message, signature));
         all.put("portable, with a memory", new Ed25519Verifier());
         try {
-            all.put("native, with a memory", NativeVerifier.loaded());
+            all.put("native, with a memory", NativeVerifier.of(NativeProvider.load()));
             Supplier<NativeVerifier> fresh = fresh();
             all.put("native", (key, message, signature) -> fresh.get().verify(key, message, signature));
         } catch (LedgerException e) {

@@ -77,16 +77,6 @@ public final class Ed25519Verifier implements SignatureVerifier {
         return verdicts;
     }
 
-    /** Whether multiples of a key are kept, so that its signatures are checked fastest here. */
-    public boolean remembers(PublicKey key) {
-        return equation.remembers(key.encoded());
-    }
-
-    /** Notes that another found a signature of a key good. */
-    public void noteGood(PublicKey key) {
-        equation.noteGood(key.encoded());
-    }
-
     /** What the equation decides, or null when the signature is bad whatever it says. */
     private static SignatureEquation claim(PublicKey key, Bytes message, Bytes signature) {
         return key.scheme() == SignatureScheme.ED25519 && Ed25519Rules.admissible(key.encoded(), signature)

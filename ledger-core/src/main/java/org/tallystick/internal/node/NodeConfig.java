@@ -74,7 +74,7 @@ public record NodeConfig(
         return new NodeConfig(
                 genesis,
                 identity.nodeKey(),
-                Stream.concat(voting(identity, signatures).stream(), furtherKeys.stream())
+                Stream.concat(identity.validatorKey().map(signatures::signer).stream(), furtherKeys.stream())
                         .toList(),
                 storage,
                 transport,
@@ -85,12 +85,6 @@ public record NodeConfig(
                 syncLimits,
                 runtimes,
                 code);
-    }
-
-    /** A few signatures a block are no reason to load the native provider, unless it was asked for. */
-    private static Optional<Signer> voting(Identity identity, SignatureProvider signatures) {
-        SignatureProvider signing = signatures == SignatureProvider.NATIVE ? signatures : SignatureProvider.PORTABLE;
-        return identity.validatorKey().map(signing::signer);
     }
 
     /** Makes the runtime of one node. */

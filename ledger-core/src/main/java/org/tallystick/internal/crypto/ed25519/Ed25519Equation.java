@@ -2,7 +2,6 @@ package org.tallystick.internal.crypto.ed25519;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.tallystick.model.Bytes;
 
 /**
  * Decides the cofactored equation of Ed25519 (RFC 8032): whether A and R are points of the curve with
@@ -46,20 +45,6 @@ public final class Ed25519Equation {
         }
         singles.give(single);
         return holds;
-    }
-
-    /** Whether multiples of a key are kept. */
-    public boolean remembers(Bytes key) {
-        return keys.find(key) != null;
-    }
-
-    /** Notes that the equation holds for a signature of a key, which others have found. */
-    public void noteGood(Bytes key) {
-        if (keys.cameBack(key)) {
-            SingleEquation single = singles.take();
-            keys.put(key, single.multiplesOf(key));
-            singles.give(single);
-        }
     }
 
     /** Whether the equation holds, for each of several signatures. */
