@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.ValueCodec;
@@ -54,6 +55,7 @@ import org.tallystick.schema.RecordType;
 final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_LABEL_LENGTH = 500;
+    private static final Pattern LANGUAGE = Pattern.compile("[a-z]{2}");
     private static final Map<Class<?>, Basic> BASIC = Map.ofEntries(
             Map.entry(Void.class, Basic.NOTHING),
             Map.entry(long.class, Basic.LONG),
@@ -316,7 +318,7 @@ final class RecordClasses implements Binding {
 
     /** The labels of a language, to which the given one may be added. */
     private SortedMap<String, String> labelsFor(String language, String path, String text) {
-        if (!language.matches("[a-z]{2}") || text.length() > MAX_LABEL_LENGTH) {
+        if (!LANGUAGE.matcher(language).matches() || text.length() > MAX_LABEL_LENGTH) {
             throw new IllegalArgumentException(
                     "the label of " + path + " needs a language of two letters, and at most 500 characters");
         }

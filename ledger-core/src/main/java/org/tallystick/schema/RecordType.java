@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A record: named fields in a fixed order.
@@ -22,6 +23,9 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
     /** The most characters in a name. */
     public static final int MAX_NAME = 64;
 
+    private static final Pattern FIELD_NAME = Pattern.compile("[a-z][A-Za-z0-9]{0,63}");
+    private static final Pattern RECORD_NAME = Pattern.compile("[A-Z][A-Za-z0-9<>,]{0,63}");
+
     /**
      * A field.
      *
@@ -35,7 +39,7 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
         public Field {
             Objects.requireNonNull(type, "type");
             Objects.requireNonNull(unit, "unit");
-            if (!name.matches("[a-z][A-Za-z0-9]{0,63}")) {
+            if (!FIELD_NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
                         "a field's name is a-z, then at most 63 ASCII letters and digits, not " + name);
             }
@@ -45,7 +49,7 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
     /** Checks names and number of fields. */
     public RecordType {
         fields = List.copyOf(fields);
-        if (!name.matches("[A-Z][A-Za-z0-9<>,]{0,63}")) {
+        if (!RECORD_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("a record's name is A-Z, then ASCII letters and digits, in all at most "
                     + MAX_NAME + ", not " + name);
         }

@@ -4,6 +4,8 @@ import static java.lang.invoke.MethodType.methodType;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.util.ArrayList;
+import java.util.List;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -11,10 +13,10 @@ import org.tallystick.schema.RecordType;
 
 /**
  * Writes and reads the fields of a record one after another. The parts for single fields are joined to one method handle,
- * which the JVM compiles as if it had been written by hand, without boxes for numbers.
+ * which the JVM compiles as if it had been written by hand, without boxes for numbers. They are joined at the first use:
+ * that makes the JVM generate classes, and a node never meets most of the records that its contracts declare.
  */
-record RecordCodec(String what, MethodHandle writer, MethodHandle reader, int expectedSize)
-        implements ValueCodec<Object> {
+final class RecordCodec implements ValueCodec<Object> {
     private static final MethodHandle WRITE_VALUE;
     private static final MethodHandle READ_VALUE;
     private static final MethodHandle WRITE_LONG;
@@ -40,53 +42,75 @@ record RecordCodec(String what, MethodHandle writer, MethodHandle reader, int ex
         }
     }
 
-    static ValueCodec<Object> of(CodecBuilder builder, Binding binding, RecordType type, String what) {
-        return binding.codec(type, what, () -> make(builder, binding, type, what));
-    }
+    /** The accessor of a field, and the codec of its value; none for a {@code long}. */
+    private record FieldPart(String path, MethodHandle accessor, ValueCodec<?> codec) {}
 
-    /**
-     * Joins the handles of the fields. For a record {@code R(a, b)} they amount to:
-     *
-     * <pre>{@code
-     * writer(value, out): writeA(value.a(), out); writeB(value.b(), out);
-     * reader(in): return new R(readA(in), readB(in));
-     * }</pre>
-     */
-    private static ValueCodec<Object> make(CodecBuilder builder, Binding binding, RecordType type, String what) {
-        int size = type.fields().size();
-        MethodHandle constructor = binding.constructor(type);
-        MethodHandle reader = MethodHandles.dropArguments(constructor, size, CanonicalReader.class);
-        MethodHandle writer = MethodHandles.empty(methodType(void.class, Object.class, CanonicalWriter.class));
-        for (int i = size - 1; i >= 0; i--) {
+    private final String what;
+    private final MethodHandle constructor;
+    private final List<FieldPart> fields = new ArrayList<>();
+    private final int expectedSize;
+    private volatile MethodHandle writer; // null until the first use; threads that race make equal ones
+    private volatile MethodHandle reader; // likewise
+
+    /** Takes all that it needs from the binding, so that what is wrong comes up now, and the binding is not kept alive. */
+    private RecordCodec(CodecBuilder builder, Binding binding, RecordType type, String what) {
+        this.what = what;
+        constructor = binding.constructor(type);
+        for (int i = 0; i < type.fields().size(); i++) {
             RecordType.Field field = type.fields().get(i);
             String path = what + "." + field.name();
-            Class<?> javaType = constructor.type().parameterType(i);
-            MethodHandle write;
-            MethodHandle read;
-            if (javaType == long.class) {
-                write = WRITE_LONG;
-                read = MethodHandles.insertArguments(READ_LONG, 1, path);
-            } else {
-                ValueCodec<?> codec = builder.codec(field.type(), path);
-                write = WRITE_VALUE.bindTo(codec).asType(methodType(void.class, javaType, CanonicalWriter.class));
-                read = READ_VALUE.bindTo(codec).asType(methodType(javaType, CanonicalReader.class));
-            }
-            MethodHandle accessor = binding.accessor(type, i).asType(methodType(javaType, Object.class));
-            // What is folded in runs first, so the fields are written and read in their order.
-            writer = MethodHandles.foldArguments(writer, MethodHandles.filterArguments(write, 0, accessor));
-            reader = MethodHandles.foldArguments(reader, i, read);
+            boolean isLong = constructor.type().parameterType(i) == long.class;
+            fields.add(
+                    new FieldPart(path, binding.accessor(type, i), isLong ? null : builder.codec(field.type(), path)));
         }
-        return new RecordCodec(
-                what,
-                writer,
-                reader.asType(methodType(Object.class, CanonicalReader.class)),
-                CodecBuilder.expectedSize(type));
+        expectedSize = CodecBuilder.expectedSize(type);
+    }
+
+    static ValueCodec<Object> of(CodecBuilder builder, Binding binding, RecordType type, String what) {
+        return binding.codec(type, what, () -> new RecordCodec(builder, binding, type, what));
+    }
+
+    /** For a record {@code R(a, b)} it amounts to {@code writeA(value.a(), out); writeB(value.b(), out);}. */
+    private MethodHandle joinWriter() {
+        MethodHandle joined = MethodHandles.empty(methodType(void.class, Object.class, CanonicalWriter.class));
+        for (int i = fields.size() - 1; i >= 0; i--) { // what is folded in runs first
+            FieldPart field = fields.get(i);
+            Class<?> javaType = constructor.type().parameterType(i);
+            MethodHandle write = field.codec() == null
+                    ? WRITE_LONG
+                    : WRITE_VALUE.bindTo(field.codec()).asType(methodType(void.class, javaType, CanonicalWriter.class));
+            MethodHandle accessor = field.accessor().asType(methodType(javaType, Object.class));
+            joined = MethodHandles.foldArguments(joined, MethodHandles.filterArguments(write, 0, accessor));
+        }
+        return joined;
+    }
+
+    /** For a record {@code R(a, b)} it amounts to {@code return new R(readA(in), readB(in));}. */
+    private MethodHandle joinReader() {
+        MethodHandle joined = MethodHandles.dropArguments(constructor, fields.size(), CanonicalReader.class);
+        for (int i = fields.size() - 1; i >= 0; i--) {
+            FieldPart field = fields.get(i);
+            Class<?> javaType = constructor.type().parameterType(i);
+            MethodHandle read = field.codec() == null
+                    ? MethodHandles.insertArguments(READ_LONG, 1, field.path())
+                    : READ_VALUE.bindTo(field.codec()).asType(methodType(javaType, CanonicalReader.class));
+            joined = MethodHandles.foldArguments(joined, i, read);
+        }
+        return joined.asType(methodType(Object.class, CanonicalReader.class));
+    }
+
+    @Override
+    public int expectedSize() {
+        return expectedSize;
     }
 
     @Override
     public void write(Object value, CanonicalWriter out) {
         if (value == null) {
             throw new IllegalArgumentException(what + " is null");
+        }
+        if (writer == null) {
+            writer = joinWriter();
         }
         try {
             writer.invokeExact(value, out);
@@ -99,6 +123,9 @@ record RecordCodec(String what, MethodHandle writer, MethodHandle reader, int ex
 
     @Override
     public Object read(CanonicalReader in) throws MalformedException {
+        if (reader == null) {
+            reader = joinReader();
+        }
         try {
             return (Object) reader.invokeExact(in);
         } catch (MalformedException | Error e) {
