@@ -11,14 +11,19 @@ main=org.tallystick.benchmarks.Bench
 fast=$target/fast # a copy of the jars that starts faster, and an archive of the classes that a node loads
 archive=$fast/node.jsa
 
-# Runs a cluster of one node for a moment, and archives the classes that the node has loaded.
+dump_archive() {
+    "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:SharedClassListFile="$1" -XX:SharedArchiveFile="$archive" \
+        -XX:ErrorFile="$fast/crash.log" -XX:-CreateCoredumpOnCrash -cp "$fast/*" >/dev/null 2>&1
+}
+
+# Runs a cluster for a moment, and archives the classes that one node has loaded. With two nodes those of TLS are among them.
 archive_classes() {
-    "$java" -Xmx256m -Dtallystick.node.flags="-XX:DumpLoadedClassList=$fast/classes.lst" -cp "$fast/*" \
-        $main cluster --nodes 1 --clients 2 --accounts 4 --warmup 0s --duration 1s >/dev/null 2>&1 || return 1
+    "$java" -Xmx256m -Dtallystick.node.flags="-XX:DumpLoadedClassList=$fast/node-%p.lst" -cp "$fast/*" \
+        $main cluster --nodes 2 --clients 8 --accounts 8 --warmup 0s --duration 1s >/dev/null 2>&1 || return 1
+    set -- "$fast"/node-*.lst
+    dump_archive "$1" && return
     # Some builds of JDK 17 crash on the lines that describe lambdas.
-    grep -v '^@' "$fast/classes.lst" >"$fast/plain.lst" || return 1
-    "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:SharedClassListFile="$fast/plain.lst" \
-        -XX:SharedArchiveFile="$archive" -cp "$fast/*" >/dev/null 2>&1
+    grep -v '^@' "$1" >"$fast/plain.lst" && dump_archive "$fast/plain.lst"
 }
 
 # Renews the copy and the archive after a build. A cluster also runs without them, so a failure is not an error.
@@ -45,6 +50,7 @@ if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
     terminal=true
 fi
 shared_archive=
+node_flags=
 log_level=off
 
 case "${1:-} ${2:-}" in
@@ -53,7 +59,10 @@ case "${1:-} ${2:-}" in
     prepare_fast_start
     if [ -d "$fast" ]; then classpath="$fast/*"; fi
     if [ -f "$archive" ]; then shared_archive=-XX:SharedArchiveFile=$archive; fi
-    flags='-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr'
+    # The nodes and the load get the compiler settings of the program, unless BENCH_JVM is set.
+    compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/node/launch.sh")
+    if [ -z "${BENCH_JVM:-}" ]; then node_flags=-Dtallystick.node.flags=$compiler; fi
+    flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
@@ -75,4 +84,4 @@ esac
 
 exec "$java" --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=$log_level \
     -Dtallystick.root="$root" -Dtallystick.archive="$archive" -Dtallystick.terminal=$terminal \
-    ${shared_archive:+"$shared_archive"} ${BENCH_JVM:-$flags} -cp "$classpath" $main "$@"
+    ${shared_archive:+"$shared_archive"} ${node_flags:+"$node_flags"} ${BENCH_JVM:-$flags} -cp "$classpath" $main "$@"

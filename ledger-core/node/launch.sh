@@ -20,9 +20,12 @@ for word in "$@"; do
     previous=$word
 done
 
+# With less inlining the optimising compiler is through much sooner. benchmarks/bench.sh reads this line.
+compiler='-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0'
+
 if [ "$subcommand" = run ]; then
     # A node recovers from a full heap by itself. Platforms set these in JAVA_TOOL_OPTIONS.
-    tuning="-XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
+    tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
