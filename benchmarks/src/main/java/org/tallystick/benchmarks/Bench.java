@@ -6,6 +6,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
+import org.tallystick.benchmarks.cold.ColdCommand;
+import org.tallystick.benchmarks.cold.WarmCommand;
 import org.tallystick.benchmarks.flood.FloodCommand;
 import org.tallystick.benchmarks.gateway.GatewayBenchCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
@@ -38,6 +40,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Measures Tallystick, and checks that it holds under load, faults and attacks.",
         subcommands = {
             ClusterCommand.class,
+            ColdCommand.class,
+            WarmCommand.class,
             JmhCommand.class,
             CompareCommitsCommand.class,
             Lab.class,

@@ -115,6 +115,13 @@ public final class ClusterCommand implements Callable<Integer> {
     private Duration duration = Duration.ofSeconds(30);
 
     @Option(
+            names = "--idle",
+            paramLabel = "TIME",
+            description =
+                    "At the end leave the nodes alone for twice this time, and count their processor time in the second half.")
+    private Duration idle = Duration.ZERO;
+
+    @Option(
             names = "--crypto",
             paramLabel = "WHO",
             description =
@@ -227,6 +234,7 @@ public final class ClusterCommand implements Callable<Integer> {
                     accounts == 0 ? Math.max(1_000, clientCount) : accounts,
                     warmup,
                     duration,
+                    idle,
                     crypto,
                     chaos,
                     seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed,

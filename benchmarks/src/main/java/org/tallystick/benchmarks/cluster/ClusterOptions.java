@@ -23,6 +23,7 @@ import org.tallystick.crypto.SignatureProvider;
  * @param accounts accounts that sign the writes, at least 2 and at least as many as clients
  * @param warmup load that is not counted
  * @param duration load that is counted
+ * @param idle time without load in which the nodes' processor time is counted; zero for none
  * @param crypto who checks signatures
  * @param chaos whether nodes are killed while the load is counted
  * @param seed where the choices of the chaos come from
@@ -43,6 +44,7 @@ record ClusterOptions(
         int accounts,
         Duration warmup,
         Duration duration,
+        Duration idle,
         SignatureProvider crypto,
         boolean chaos,
         long seed,
@@ -68,6 +70,7 @@ record ClusterOptions(
         require(
                 !duration.isNegative() && !duration.isZero() && duration.toHours() < 240,
                 "--duration must be positive");
+        require(!idle.isNegative() && idle.toHours() < 24, "--idle must be from 0s to 24h");
         require(!chaos || workload.reads() < 1, "--chaos needs some writes, so --reads below 1");
         require(!chaos || nodes >= 4, "--chaos needs at least 4 nodes, as fewer cannot do without one");
         require(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.DoubleUnaryOperator;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
@@ -20,6 +21,8 @@ import org.tallystick.contract.staking.StakingRecords.Summary;
  * @param options what was asked for
  * @param limits what the machine can do at best
  * @param measured what came of the load, and then of each of {@link ClusterOptions#loads}
+ * @param completedBySecond requests completed 0, 1, 2 and more seconds after the first load began
+ * @param idlePercent of one core, for the node that used most of it while nothing happened
  * @param firstFinalMillis from the start of the first node's process to the first final write
  * @param restarts processes started beyond the first of each node
  * @param verdict what the check found
@@ -33,6 +36,8 @@ record ClusterReport(
         ClusterOptions options,
         MachineLimits limits,
         List<Measurement> measured,
+        List<Long> completedBySecond,
+        OptionalDouble idlePercent,
         long firstFinalMillis,
         int restarts,
         Verdict verdict,
@@ -59,6 +64,8 @@ record ClusterReport(
             fields.put("steps", steps());
         }
         fields.put("first_final_ms", firstFinalMillis);
+        idlePercent.ifPresent(percent -> fields.put("idle_core_percent", Measurement.round(percent, 2)));
+        fields.put("completed_by_second", completedBySecond);
         fields.put("height", verdict.height());
         fields.put("restarts", restarts);
         fields.put("roots_equal", verdict.rootsEqual());
@@ -150,6 +157,7 @@ record ClusterReport(
                 limits.checks().batched() / options.nodes(),
                 write);
         row(lines, "start", "first %s final after %.1f s", write, firstFinalMillis / 1000.0);
+        idlePercent.ifPresent(percent -> row(lines, "idle", "at most %.2f %% of a core per node", percent));
         placementRow(lines);
         staking.ifPresent(summary -> stakeRow(lines, summary));
         chaos.ifPresent(result -> row(

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.ClusterCheck;
 import org.tallystick.benchmarks.cluster.chaos.Replay;
@@ -172,10 +174,12 @@ final class ClusterRun implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         progress.phase("warming up", options.warmup().toSeconds());
         Load first = options.clients() > 0 ? closedLoop() : openLoop(options.rate());
+        Timeline timeline = new Timeline(meter::allCompleted);
         first.start();
         TimeUnit.NANOSECONDS.sleep(options.warmup().toNanos());
         cluster.observePlacement(); // what came before does not count
         measured.add(measure(first, options.rate(), problems));
+        List<Long> completed = timeline.end();
         Map<String, Object> placement = cluster.observePlacement();
         for (double part : options.loads()) {
             double rate = Math.max(1, Math.rint(part * measured.get(0).requestsPerSecond()));
@@ -197,11 +201,13 @@ final class ClusterRun implements AutoCloseable {
         Verdict verdict = new ClusterCheck(nodes, book, replay, startHeight).run(cluster.height(), problems);
         progress.phase("measuring the limits of this machine", 0);
         MachineLimits limits = MachineLimits.measure(options, cluster);
-        progress.close();
+        progress.close(); // it asks the nodes four times a second, so they are not idle before
         return new ClusterReport(
                 options,
                 limits,
                 measured,
+                completed,
+                idlePercent(),
                 firstFinalMillis,
                 cluster.restarts(),
                 verdict,
@@ -210,6 +216,21 @@ final class ClusterRun implements AutoCloseable {
                 staking,
                 placement,
                 book.notes());
+    }
+
+    private OptionalDouble idlePercent() throws InterruptedException {
+        long nanos = options.idle().toNanos();
+        if (nanos == 0) {
+            return OptionalDouble.empty();
+        }
+        TimeUnit.NANOSECONDS.sleep(nanos); // the compilers work off what the load has left them
+        List<NodeHandle> nodes = cluster.nodes();
+        List<Duration> before = nodes.stream().map(NodeHandle::cpu).toList();
+        TimeUnit.NANOSECONDS.sleep(nanos);
+        return IntStream.range(0, nodes.size())
+                .mapToDouble(
+                        i -> 100.0 * nodes.get(i).cpu().minus(before.get(i)).toNanos() / nanos)
+                .max();
     }
 
     /** Waits for the last round, since the check needs a ledger that stands still. */

@@ -1,7 +1,6 @@
 package org.tallystick.benchmarks.jmh;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.fixture.Commits;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,8 +49,8 @@ public final class CompareCommitsCommand implements Callable<Integer> {
         String afterCommit = resolve(after);
         Path results = Files.createDirectories(Checkout.target("compare"));
         try (TemporaryDirectory clones = new TemporaryDirectory()) {
-            Path beforeTree = checkOut(beforeCommit, clones.path().resolve("before"));
-            Path afterTree = checkOut(afterCommit, clones.path().resolve("after"));
+            Path beforeTree = Commits.checkOut(beforeCommit, clones.path().resolve("before"));
+            Path afterTree = Commits.checkOut(afterCommit, clones.path().resolve("after"));
             List<List<Figure>> beforeRuns = new ArrayList<>();
             List<List<Figure>> afterRuns = new ArrayList<>();
             for (int turn = 1; turn <= TURNS; turn++) {
@@ -62,30 +62,16 @@ public final class CompareCommitsCommand implements Callable<Integer> {
         return ExitStatus.PASSED;
     }
 
-    /** The id of a commit. A clone would read a name such as {@code HEAD~1} differently. */
     private String resolve(String name) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "rev-parse", "--quiet", "--verify", name + "^{commit}")
-                .directory(Checkout.root().toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String id = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (git.waitFor() != 0) {
-            throw new ParameterException(spec.commandLine(), "There is no commit " + name + ".");
-        }
-        return id;
-    }
-
-    private static Path checkOut(String commit, Path tree) throws IOException, InterruptedException {
-        run(Checkout.root(), List.of("git", "clone", "--quiet", "--shared", "--no-checkout", ".", tree.toString()));
-        run(tree, List.of("git", "checkout", "--quiet", "--detach", commit));
-        return tree;
+        return Commits.resolve(name)
+                .orElseThrow(() -> new ParameterException(spec.commandLine(), "There is no commit " + name + "."));
     }
 
     private List<Figure> measure(Path tree, Path result) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(jmhCommandOf(tree));
         command.addAll(jmhArguments);
         command.addAll(List.of("-f", "1", "-rf", "json", "-rff", result.toString()));
-        run(tree, command);
+        Commits.run(tree, command);
         return Figure.read(result);
     }
 
@@ -94,18 +80,5 @@ public final class CompareCommitsCommand implements Callable<Integer> {
         return Files.exists(tree.resolve("benchmarks/bench.sh"))
                 ? List.of("sh", "benchmarks/bench.sh", "jmh")
                 : List.of("sh", "benchmarks/jmh.sh");
-    }
-
-    /** Runs a program to its end. Its output goes to standard error, which leaves standard output to the report. */
-    private static void run(Path directory, List<String> command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        process.getInputStream().transferTo(System.err);
-        int status = process.waitFor();
-        if (status != 0) {
-            throw new IOException(String.join(" ", command) + " ended with status " + status);
-        }
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * A line chart as SVG with a legend; each line has a colour and marks of its own. Axes begin at 0, unless they are
  * logarithmic. Limits are dashed lines across, the first of them the darkest.
  */
-final class Chart {
+public final class Chart {
     private static final int WIDTH = 720;
     private static final int HEIGHT = 420;
     private static final int LEFT = 80;
@@ -43,18 +43,20 @@ final class Chart {
     private Axis x = Axis.of(1, 1, false);
     private Axis y = Axis.of(1, 1, false);
 
-    Chart(String title, String across, String up) {
+    /** An empty chart, with the names of its two axes. */
+    public Chart(String title, String across, String up) {
         this.title = title;
         this.across = across;
         this.up = up;
     }
 
-    void add(String line, double across, double up) {
+    /** Adds a point to a line, which its first point creates. */
+    public void add(String line, double across, double up) {
         lines.computeIfAbsent(line, unused -> new ArrayList<>()).add(new Point(across, up));
     }
 
     /** Draws a line at some height; does nothing for 0. */
-    void limit(String name, double height) {
+    public void limit(String name, double height) {
         if (height > 0) {
             limits.put(name, height);
         }
@@ -77,7 +79,8 @@ final class Chart {
         return title;
     }
 
-    String svg() {
+    /** The chart as a document of its own, 720 by 420 units. */
+    public String svg() {
         TreeSet<Double> allX = new TreeSet<>();
         TreeSet<Double> allY = new TreeSet<>(limits.values());
         for (List<Point> line : lines.values()) {

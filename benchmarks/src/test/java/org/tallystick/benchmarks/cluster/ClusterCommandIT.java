@@ -51,10 +51,26 @@ class ClusterCommandIT {
         assertGood(first);
 
         JsonNode second = run(
-                "--crypto", "portable", "--rate", "50", "--accounts", "30", "--warmup", "200ms", "--duration", "1s");
+                "--crypto",
+                "portable",
+                "--idle",
+                "200ms",
+                "--rate",
+                "50",
+                "--accounts",
+                "30",
+                "--warmup",
+                "200ms",
+                "--duration",
+                "1s");
         assertThat(second.get("height").asLong())
                 .isGreaterThan(first.get("height").asLong());
         assertThat(second.has("steps")).isFalse();
+        assertThat(second.get("idle_core_percent").asDouble()).isNotNegative();
+        JsonNode completed = second.get("completed_by_second");
+        assertThat(completed.get(0).asLong()).isZero();
+        assertThat(completed.get(completed.size() - 1).asLong())
+                .isGreaterThanOrEqualTo(second.get("acknowledged").asLong());
         assertGood(second);
     }
 

@@ -179,7 +179,7 @@ public final class NodeHandle {
     }
 
     /** Processor time of all its processes so far. */
-    Duration cpu() {
+    public Duration cpu() {
         Duration present = site.cpu(link());
         synchronized (this) {
             return cpuOfEarlier.plus(present);

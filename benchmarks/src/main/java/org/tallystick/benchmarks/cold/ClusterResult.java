@@ -1,0 +1,31 @@
+package org.tallystick.benchmarks.cold;
+
+import java.util.List;
+import java.util.Map;
+
+/** What the command {@code cluster} wrote as JSON. */
+record ClusterResult(Map<String, Object> fields) {
+    /** The number at a path such as {@code finality_ms.p50}. */
+    double number(String path) {
+        if (at(path) instanceof Number number) {
+            return number.doubleValue();
+        }
+        throw new IllegalStateException("the cluster's result has no number " + path);
+    }
+
+    /** Requests a second between two whole seconds after the load began. */
+    double rate(int fromSecond, int toSecond) {
+        List<?> completed = (List<?>) at("completed_by_second");
+        double difference =
+                ((Number) completed.get(toSecond)).doubleValue() - ((Number) completed.get(fromSecond)).doubleValue();
+        return difference / (toSecond - fromSecond);
+    }
+
+    private Object at(String path) {
+        Object value = fields;
+        for (String name : path.split("\\.", -1)) {
+            value = value instanceof Map<?, ?> object ? object.get(name) : null;
+        }
+        return value;
+    }
+}

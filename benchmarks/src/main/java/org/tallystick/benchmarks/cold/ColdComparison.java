@@ -1,0 +1,113 @@
+package org.tallystick.benchmarks.cold;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.tallystick.benchmarks.Median;
+
+/** The runs of two contenders, and what their medians say of each {@link Goal}. */
+final class ColdComparison {
+    private static final String ROW = "%-27s %9s %9s %6s  %-7s  %s";
+
+    private final Map<Scenario, List<ClusterResult>> before = new EnumMap<>(Scenario.class);
+    private final Map<Scenario, List<ClusterResult>> after = new EnumMap<>(Scenario.class);
+
+    private ColdComparison() {}
+
+    /**
+     * Runs each scenario for both, one right after the other, so that a change of the machine's speed affects both. Which
+     * goes first alternates. The earlier one runs only what is compared.
+     */
+    static ColdComparison measure(Contender earlier, Contender later, int turns)
+            throws IOException, InterruptedException {
+        ColdComparison comparison = new ColdComparison();
+        for (int turn = 0; turn < turns; turn++) {
+            boolean earlierFirst = turn % 2 == 0;
+            for (Scenario scenario : Scenario.values()) {
+                if (isCompared(scenario) && earlierFirst) {
+                    run(earlier, scenario, comparison.before);
+                }
+                run(later, scenario, comparison.after);
+                if (isCompared(scenario) && !earlierFirst) {
+                    run(earlier, scenario, comparison.before);
+                }
+            }
+        }
+        return comparison;
+    }
+
+    private static boolean isCompared(Scenario scenario) {
+        return Arrays.stream(Goal.values()).anyMatch(goal -> goal.scenario() == scenario && goal.isRelative());
+    }
+
+    private static void run(Contender contender, Scenario scenario, Map<Scenario, List<ClusterResult>> results)
+            throws IOException, InterruptedException {
+        results.computeIfAbsent(scenario, unused -> new ArrayList<>()).add(contender.run(scenario.options()));
+    }
+
+    private static double[] figures(Goal goal, Map<Scenario, List<ClusterResult>> results) {
+        return results.get(goal.scenario()).stream().mapToDouble(goal::figureOf).toArray();
+    }
+
+    /** What the goal's bar applies to. */
+    private double value(Goal goal) {
+        double median = Median.of(figures(goal, after));
+        return goal.isRelative() ? median / Median.of(figures(goal, before)) : median;
+    }
+
+    /** The goals that were not reached. */
+    List<Goal> missed() {
+        return Arrays.stream(Goal.values())
+                .filter(goal -> !goal.isMetBy(value(goal)))
+                .toList();
+    }
+
+    /** The result as named fields, in order; with the figure of every turn. */
+    Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        Map<String, Object> turns = new LinkedHashMap<>();
+        for (Goal goal : Goal.values()) {
+            fields.put(goal.field(), Math.round(value(goal) * 1000) / 1000.0);
+            Map<String, Object> runs = new LinkedHashMap<>();
+            runs.put("figure", goal.label());
+            runs.put("options", goal.scenario().options());
+            if (goal.isRelative()) {
+                runs.put("before", figures(goal, before));
+            }
+            runs.put("after", figures(goal, after));
+            turns.put(goal.field(), runs);
+        }
+        fields.put("missed", missed().stream().map(Goal::field).toList());
+        fields.put("turns", turns);
+        fields.put("limits", after.get(Scenario.CROWD).get(0).fields().get("limits"));
+        return fields;
+    }
+
+    /** The result for people, in at most 80 columns. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(Locale.ROOT, ROW, "medians", "before", "after", "ratio", "goal", "")
+                .stripTrailing());
+        for (Goal goal : Goal.values()) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    ROW,
+                    goal.label(),
+                    goal.isRelative() ? number(Median.of(figures(goal, before))) : "",
+                    number(Median.of(figures(goal, after))),
+                    goal.isRelative() ? number(value(goal)) : "",
+                    goal.bar(),
+                    goal.isMetBy(value(goal)) ? "met" : "MISSED"));
+        }
+        return lines;
+    }
+
+    private static String number(double value) {
+        return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : "%.2f", value);
+    }
+}

@@ -1,0 +1,47 @@
+package org.tallystick.benchmarks.cold;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.fixture.Commits;
+import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+
+/** A version of Tallystick in a JVM with certain flags, whose cluster can be measured. */
+@FunctionalInterface
+interface Contender {
+    /** Takes the place of all that {@code bench.sh} of any commit would choose, so that no JVM gets compiler settings. */
+    String PLAIN_FLAGS = "-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr";
+
+    /**
+     * Starts a new cluster and measures it.
+     *
+     * @param options of the command {@code cluster}, with spaces between them
+     * @throws IOException also if the cluster's own check fails
+     */
+    ClusterResult run(String options) throws IOException, InterruptedException;
+
+    /** A checkout, with the JVM's compilers as they come: what a host gets that embeds a node and sets nothing. */
+    static Contender plain(Path tree) {
+        return options -> run(tree, PLAIN_FLAGS, options);
+    }
+
+    /** A checkout, with the compiler settings of the program. */
+    static Contender tuned(Path tree) {
+        return options -> run(tree, "", options);
+    }
+
+    private static ClusterResult run(Path tree, String flags, String options) throws IOException, InterruptedException {
+        try (TemporaryDirectory directory = new TemporaryDirectory()) {
+            Path result = directory.path().resolve("result.json");
+            List<String> command = new ArrayList<>(List.of("sh", "benchmarks/bench.sh", "cluster"));
+            command.addAll(List.of(options.split(" ", -1)));
+            command.addAll(List.of("--json", result.toString()));
+            ProcessBuilder script = new ProcessBuilder(command).directory(tree.toFile());
+            script.environment().put("BENCH_JVM", flags);
+            Commits.run(script);
+            return new ClusterResult(Json.read(result));
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package org.tallystick.benchmarks.cold;
+
+/** A load on four nodes that have just been started. */
+enum Scenario {
+    /** What {@code cluster.sh} does without options. */
+    DEFAULT("--clients 50 --warmup 20s --duration 30s"),
+    LONE("--clients 1 --warmup 60s --duration 10s"),
+    CROWD("--clients 800 --warmup 60s --duration 15s"),
+    TRICKLE("--rate 5 --warmup 10s --duration 20s"),
+    IDLE("--rate 5 --warmup 0s --duration 1s --idle 10s");
+
+    private final String options;
+
+    Scenario(String options) {
+        this.options = options;
+    }
+
+    /** The options of the command {@code cluster}. */
+    String options() {
+        return options;
+    }
+}
