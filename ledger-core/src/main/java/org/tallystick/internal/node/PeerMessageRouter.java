@@ -134,6 +134,7 @@ final class PeerMessageRouter implements NetworkListener {
         messages.disconnected(peer);
         syncer.disconnected(peer);
         fetcher.disconnected(peer);
+        server.disconnected(peer);
         evidence.disconnected(peer);
         onLost.accept(peer);
     }

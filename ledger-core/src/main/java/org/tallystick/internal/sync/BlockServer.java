@@ -78,6 +78,11 @@ public final class BlockServer {
         });
     }
 
+    /** A peer has gone, and gets no answers any more. Called from I/O threads. */
+    public void disconnected(NodeId peer) {
+        requests.disconnected(peer);
+    }
+
     private byte[] answer(SyncCodec.Request request) {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());

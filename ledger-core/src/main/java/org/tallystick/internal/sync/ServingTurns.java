@@ -56,6 +56,13 @@ final class ServingTurns {
         thread.execute(this::serveNext);
     }
 
+    /** Drops the waiting requests of a peer that has gone. Else peers that come under ever new keys would fill the line. */
+    synchronized void disconnected(NodeId peer) {
+        int before = waiting.size();
+        waiting.removeIf(request -> request.peer().equals(peer));
+        release(peer, before - waiting.size());
+    }
+
     private void serveNext() {
         long start = runtime.nanoTime();
         takeNext(start).ifPresent(request -> {
@@ -96,8 +103,12 @@ final class ServingTurns {
             long turn = end + Math.min(spent, MAX_DEBT_NANOS) * ELAPSED_PER_SERVED * unanswered.size();
             nextTurn.merge(peer, turn, (earlier, later) -> later - earlier > 0 ? later : earlier);
         }
-        unanswered.computeIfPresent(peer, (unused, count) -> count > 1 ? count - 1 : null);
+        release(peer, 1);
         nextTurn.entrySet().removeIf(turn -> turn.getValue() - end <= 0 && !unanswered.containsKey(turn.getKey()));
+    }
+
+    private synchronized void release(NodeId peer, int places) {
+        unanswered.computeIfPresent(peer, (unused, count) -> count > places ? count - places : null);
     }
 
     private void resume() {

@@ -96,6 +96,31 @@ class ServingTurnsTest {
     }
 
     @Test
+    void peersThatHaveGoneHoldUpNoOther() {
+        flood(1, Duration.ofSeconds(10));
+        for (int number = 2; number < 99; number++) {
+            ask(peer(number), LONG_ANSWER);
+            ask(peer(number), LONG_ANSWER);
+            turns.disconnected(peer(number));
+        }
+        assertThat(waitOf(peer(99), Duration.ofMillis(1))).isLessThan(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aPeerThatLeavesDuringAnAnswerHasTwoPlacesAfterIt() {
+        turns.add(peer(1), () -> turns.disconnected(peer(1)));
+        ask(peer(1), LONG_ANSWER);
+        step();
+        for (int request = 0; request < 3; request++) {
+            ask(peer(1), Duration.ofMillis(1));
+        }
+        while (!thread.isEmpty()) {
+            step();
+        }
+        assertThat(Duration.ofNanos(busy)).isEqualTo(Duration.ofMillis(2));
+    }
+
+    @Test
     void aStalledDiskCausesOnlyAShortRest() {
         waitOf(peer(1), Duration.ofSeconds(7));
         assertThat(waitOf(peer(1), LONG_ANSWER)).isLessThanOrEqualTo(Duration.ofSeconds(2));
