@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
             "Compares the first minute of a cluster with that of another commit.",
             "Builds the commit, and runs new clusters of it and of this checkout in turns, with the same flags for Java and"
                     + " no compiler settings: 50 clients, one client, 800 clients, five calls a second, and none. A turn takes"
-                    + " nine minutes. The exit status is 1 if a goal is missed."
+                    + " nine minutes. Each side starts from its own class archive, and with the native provider. The exit status"
+                    + " is 1 if a goal is missed."
         })
 public final class ColdCommand implements Callable<Integer> {
     private static final int MAX_TURNS = 25;

@@ -22,7 +22,10 @@ interface Contender {
      */
     ClusterResult run(String options) throws IOException, InterruptedException;
 
-    /** A checkout, with the JVM's compilers as they come: what a host gets that embeds a node and sets nothing. */
+    /**
+     * A checkout, with the JVM's compilers as they come. Its nodes still have what {@code cluster} gives them and a host does not
+     * get by itself: the native provider, the checkout's own class archive, and a chosen collector and heap.
+     */
     static Contender plain(Path tree) {
         return options -> run(tree, PLAIN_FLAGS, options);
     }

@@ -35,7 +35,10 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
         return new WarmingCurves(runs, seconds);
     }
 
-    /** The best that any run measured, since a slow moment of the machine would flatter the nodes. */
+    /**
+     * The rate of the bare provider, which checks one by one; the nodes' batches can be faster. It is the best that any run
+     * measured, since a slow moment of the machine would flatter the nodes.
+     */
     private double bound() {
         return runs.values().stream()
                 .mapToDouble(run -> run.number(BOUND))
@@ -64,7 +67,7 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
     /** The result for people, in at most 80 columns. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add(String.format(Locale.ROOT, "transfers/s, and their part of the bound of %,.0f/s", bound()));
+        lines.add(String.format(Locale.ROOT, "transfers/s, and their part of the bare provider's %,.0f/s", bound()));
         runs.forEach((name, run) -> lines.add(String.format(
                 Locale.ROOT,
                 "  %-18s first minute %s, warm %s",
