@@ -69,6 +69,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  sh benchmarks/bench.sh soak hostile --help",
             "",
             "The variable BENCH_JVM replaces the flags with which the script starts Java.",
+            "The nodes of a cluster then get no compiler settings.",
             "Measured figures are in ledger-core/docs/reference/performance.md."
         })
 public final class Bench {

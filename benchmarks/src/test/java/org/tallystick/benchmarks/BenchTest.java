@@ -87,6 +87,7 @@ class BenchTest {
         for (String document : List.of(
                 "CONTRIBUTING.md",
                 "ledger-core/docs/reference/performance.md",
+                "ledger-core/docs/extend/workloads.md",
                 "ledger-core/docs/extend/real-networks.md",
                 "ledger-core/docs/extend/lab.md",
                 "ledger-core/docs/extend/simplex.md",

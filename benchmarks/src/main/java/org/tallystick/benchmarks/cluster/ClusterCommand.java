@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",
-            "Starts each node in a process of its own on this machine, sends signed token transfers"
+            "Starts each node in a process of its own, sends signed token transfers"
                     + " or another workload, and checks at the end that every node holds the same, that every"
                     + " acknowledged write is there exactly once, and that state and reads are those that follow from the writes.",
             ""
@@ -45,6 +45,11 @@ import picocli.CommandLine.Spec;
             "2:the command line is wrong",
             "3:the cluster could not be started or run",
             "130:stopped with Ctrl-C"
+        },
+        footer = {
+            "",
+            "The nodes get the compiler settings of the program, unless BENCH_JVM is set.",
+            "See workloads.md and real-networks.md in ledger-core/docs/extend."
         })
 public final class ClusterCommand implements Callable<Integer> {
     private static final int DEFAULT_CLIENTS = 50;
@@ -250,7 +255,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     private boolean isOpen() {
         if (!List.of("closed", "open").contains(network)) {
-            throw new IllegalArgumentException("--network is closed or open, not " + network);
+            throw new IllegalArgumentException(
+                    "--network is closed or open, not " + network + "; for delays use --delay");
         }
         return network.equals("open");
     }

@@ -16,7 +16,7 @@ public final class HostOptions {
             names = "--hosts",
             paramLabel = "FILE",
             description = "Run the nodes on other machines. FILE has a line for each: the address for its peers, and a"
-                    + " command that runs a program there, as in: 10.0.0.1 ssh bench@10.0.0.1.")
+                    + " command that runs a program there, as in \"10.0.0.1 ssh alpha\".")
     private Path hosts;
 
     @Option(

@@ -16,7 +16,11 @@ import picocli.CommandLine.Option;
 
 /** The options that say what a report on clusters of processes covers, and how it is made. */
 final class ClusterReportOptions {
-    @Option(names = "--report", description = "Instead of one run, make a report. The options below apply to it.")
+    @Option(
+            names = "--report",
+            description =
+                    "Instead of one run, make a report. The options from here to --duration apply to it, and those"
+                            + " above do not. Of these, one run takes only --warmup.")
     private boolean report;
 
     @Option(
@@ -96,7 +100,10 @@ final class ClusterReportOptions {
             description = "Provider of signatures: portable, native or auto. Default: ${DEFAULT-VALUE}.")
     private String crypto;
 
-    @Option(names = "--warmup", paramLabel = "TIME", description = "Warm-up of each cluster. Default: 40s.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "TIME",
+            description = "Warm-up of each cluster. Default: 40s, or 20s for one run.")
     private String warmup;
 
     @Option(names = "--duration", paramLabel = "TIME", description = "Time that is measured at each load. Default: 4s.")

@@ -21,10 +21,12 @@ import picocli.CommandLine.Spec;
         name = "cluster",
         sortOptions = false,
         description = {
-            "Repeats a simulated run with real processes.",
+            "Repeats a simulated run on real nodes, or draws latency by load.",
             "Both results carry the hash of the settings. Without --hosts, a network other than loopback is made of"
-                    + " namespaces with delays. The only possible fault is crash. With"
-                    + " --report it measures engines and workloads at several loads, and writes charts and CSV."
+                    + " namespaces with delays. The only possible fault is crash. Real clients never pause and stay at"
+                    + " one node, and real nodes ignore --view-timeout.",
+            "With --report it measures engines and workloads on loopback at several loads, and writes charts of latency"
+                    + " against throughput, and CSV."
         })
 final class LabClusterCommand implements Callable<Integer> {
     @Spec

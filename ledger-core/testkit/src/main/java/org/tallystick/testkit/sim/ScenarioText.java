@@ -111,7 +111,7 @@ public final class ScenarioText {
             case "wan" -> SimRegions.WAN;
             default ->
                 throw new IllegalArgumentException("there is no network \"" + name
-                        + "\"; known are loopback, lan, wan and uniform:LEAST+EXTRA in nanoseconds");
+                        + "\"; known are loopback, lan, wan and uniform:MIN+EXTRA in nanoseconds");
         };
     }
 
