@@ -14,7 +14,7 @@ import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.soak.hostile.HonestLoad.Window;
 import picocli.CommandLine;
 
-/** Attacks a ledger of four organisations from within and without; {@code ledger-core/docs/reference/performance.md} has the method. */
+/** Attacks a ledger of four organisations from within and without; {@code ledger-core/docs/reference/trials.md} has the method. */
 @CommandLine.Command(
         name = "hostile",
         sortOptions = false,
