@@ -67,6 +67,23 @@ class BenchTest {
     }
 
     @Test
+    void aRealRunRejectsWhatItWouldIgnore() {
+        String load = "--load=clients=8,pause=0ms,node=own";
+        assertThat(bench("lab", "cluster", "--json=x", "--load=clients=8,pause=10ms"))
+                .isEqualTo(ExitStatus.USAGE);
+        assertThat(bench("lab", "cluster", "--json=x", load, "--view-timeout=50"))
+                .isEqualTo(ExitStatus.USAGE);
+        assertThat(bench("lab", "cluster", "--json=x", load, "--nodes=7")).isEqualTo(ExitStatus.USAGE);
+        assertThat(bench("lab", "cluster", "--report", "--validators=7")).isEqualTo(ExitStatus.USAGE);
+        assertThat(err.toString())
+                .contains(
+                        "never pause",
+                        "leave out --view-timeout",
+                        "--nodes goes with --report",
+                        "--validators goes with one run");
+    }
+
+    @Test
     void aMeasurementThatCannotRunIsNotAFailedCheck(@TempDir Path directory) throws Exception {
         Path notADirectory = Files.createFile(directory.resolve("file"));
         assertThat(bench("lab", "compare", "--validators", "4", "--out", notADirectory.toString()))
@@ -86,7 +103,8 @@ class BenchTest {
         List<String> commands = new ArrayList<>();
         for (String document : List.of(
                 "CONTRIBUTING.md",
-                "ledger-core/docs/reference/performance.md", "ledger-core/docs/reference/trials.md",
+                "ledger-core/docs/reference/performance.md",
+                "ledger-core/docs/reference/trials.md",
                 "ledger-core/docs/extend/workloads.md",
                 "ledger-core/docs/extend/real-networks.md",
                 "ledger-core/docs/extend/lab.md",

@@ -96,6 +96,7 @@ record ClusterReport(
         }
         fields.put("seed", options.seed());
         fields.put("java", System.getProperty("java.version"));
+        fields.put("node_flags", System.getProperty("tallystick.node.flags", ""));
         fields.put("limits", limits.fields());
         fields.put("notes", notes);
         fields.put("problems", verdict.problems());
@@ -158,6 +159,9 @@ record ClusterReport(
                 write);
         row(lines, "start", "first %s final after %.1f s", write, firstFinalMillis / 1000.0);
         idlePercent.ifPresent(percent -> row(lines, "idle", "at most %.2f %% of a core per node", percent));
+        if (first.overdue() > 0) {
+            row(lines, "overdue", "%,d were due and never sent", first.overdue());
+        }
         placementRow(lines);
         staking.ifPresent(summary -> stakeRow(lines, summary));
         chaos.ifPresent(result -> row(

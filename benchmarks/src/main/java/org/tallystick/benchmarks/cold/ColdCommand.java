@@ -66,6 +66,7 @@ public final class ColdCommand implements Callable<Integer> {
         comparison.lines().forEach(spec.commandLine().getOut()::println);
         if (json != null) {
             Map<String, Object> fields = new LinkedHashMap<>();
+            Commits.resolve("HEAD").ifPresent(head -> fields.put("head", head));
             fields.put("against", commit);
             fields.put("same_flags", !tuned);
             fields.putAll(comparison.fields());

@@ -13,6 +13,7 @@ import org.tallystick.benchmarks.cluster.HostOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -23,8 +24,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Repeats a simulated run on real nodes, or draws latency by load.",
             "Both results carry the hash of the settings. Without --hosts, a network other than loopback is made of"
-                    + " namespaces with delays. The only possible fault is crash. Real clients never pause and stay at"
-                    + " one node, and real nodes ignore --view-timeout.",
+                    + " namespaces with delays. The only possible fault is crash. The load needs pause=0ms,node=own,"
+                    + " and there is no --view-timeout.",
             "With --report it measures engines and workloads on loopback at several loads, and writes charts of latency"
                     + " against throughput, and CSV."
         })
@@ -50,12 +51,21 @@ final class LabClusterCommand implements Callable<Integer> {
             if (!hosts.words().isEmpty()) {
                 throw new IllegalArgumentException("--hosts and --load-on go with one run, not with --report");
             }
+            rejectOptionsOf("options", "", " goes with one run, not with --report");
             return report.make(LabClusterCommand::run, System.out);
         }
         if (json == null) {
             throw new IllegalArgumentException("give --json FILE for one run, or --report --out DIR for a sweep");
         }
+        rejectOptionsOf("report", "--warmup", " goes with --report");
         Manifest manifest = options.manifest();
+        if (manifest.load().pause() != 0 || !manifest.load().ownNode()) {
+            throw new IllegalArgumentException(
+                    "real clients never pause and stay at one node; give a load such as --load clients=32,pause=0ms,node=own");
+        }
+        if (spec.commandLine().getParseResult().hasMatchedOption("--view-timeout")) {
+            throw new IllegalArgumentException("real nodes have a view timeout of their own; leave out --view-timeout");
+        }
         PrintWriter out = spec.commandLine().getOut();
         Optional<String> warmup =
                 Optional.ofNullable(spec.commandLine().getParseResult().matchedOptionValue("--warmup", null));
@@ -65,6 +75,16 @@ final class LabClusterCommand implements Callable<Integer> {
         Json.write(json, result.figures());
         out.println("manifest_hash " + manifest.hash());
         return result.status();
+    }
+
+    /** Rejects the options of the mixin in a field, but for one, since they would have no effect. */
+    private void rejectOptionsOf(String mixin, String except, String why) {
+        for (OptionSpec option : spec.mixins().get(mixin).options()) {
+            String name = option.longestName();
+            if (!name.equals(except) && spec.commandLine().getParseResult().hasMatchedOption(name)) {
+                throw new IllegalArgumentException(name + why);
+            }
+        }
     }
 
     private static int run(List<String> command, Path log) throws IOException, InterruptedException {

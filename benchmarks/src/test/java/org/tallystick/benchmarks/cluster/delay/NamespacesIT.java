@@ -50,7 +50,7 @@ class NamespacesIT {
                 "cluster",
                 "--validators=2",
                 "--network=uniform:" + DELAY_MILLIS * 1_000_000 + "+0",
-                "--load=clients=4",
+                "--load=clients=4,pause=0ms,node=own",
                 "--warmup=0s",
                 "--for=2s",
                 "--load-on=" + load,

@@ -64,7 +64,7 @@ class PodScriptIT {
                     .as("this user can make a pod, with ssh and sshd: %s", Files.readString(directory.resolve("log")))
                     .isZero();
             String script = "sh " + HostShell.quote(Checkout.root() + "/benchmarks/kubernetes/pod.sh")
-                    + " --network=lan --load=clients=4,pause=0ms --warmup=0s --for=1s";
+                    + " --network=lan --load=clients=4,pause=0ms,node=own --warmup=0s --for=1s";
             for (int index = 0; index <= VALIDATORS; index++) {
                 pods.add(pod(network.hosts().get(index), index, script).start());
             }
