@@ -32,6 +32,7 @@ import org.tallystick.application.internal.Filing.Filer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
 import org.tallystick.model.AccountId;
@@ -122,7 +123,8 @@ final class OperationDispatcher {
     }
 
     private boolean isAdmitted(AccountId account) {
-        return kit.query(new OrganisationOf(account)).equals(Optional.of(kit.organisation()));
+        return kit.ledger().genesis().lists(MembersContract.ID)
+                && kit.query(new OrganisationOf(account)).equals(Optional.of(kit.organisation()));
     }
 
     private CompletableFuture<Bytes> read(Registered operation, Caller caller, Bytes json) {
