@@ -52,7 +52,7 @@ class SecretFileTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(OS.WINDOWS) // it has no POSIX permissions
     void aSecretThatIsOpenToEveryUserIsRefused() throws IOException {
         Path file = SecretFiles.write(directory.resolve("pin"), "1234");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
