@@ -44,9 +44,21 @@ final class CallerLanes {
         lanes.put(caller, lane);
     }
 
+    /** A caller's next task queues behind those of others. Only when the workers take no more does it keep this one. */
     private void work(AccountId caller, Runnable first) {
-        for (Optional<Runnable> task = Optional.of(first); task.isPresent(); task = next(caller)) {
+        Optional<Runnable> task = Optional.of(first);
+        while (task.isPresent()) {
             task.get().run();
+            task = next(caller).filter(waiting -> !requeue(caller, waiting));
+        }
+    }
+
+    private boolean requeue(AccountId caller, Runnable task) {
+        try {
+            workers.execute(() -> work(caller, task));
+            return true;
+        } catch (RejectedExecutionException full) {
+            return false;
         }
     }
 

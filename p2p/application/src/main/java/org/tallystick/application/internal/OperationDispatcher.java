@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -69,7 +70,8 @@ final class OperationDispatcher {
 
     private final RunningKit kit;
     private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
-    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS, WORKERS_FOR_ADMITTED);
+    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
+    private final AdmittedSeats admitted;
     private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
@@ -78,9 +80,10 @@ final class OperationDispatcher {
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
     private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
 
-    OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars) {
+    OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars, Executor workers) {
         this.kit = kit;
         this.regulars = regulars;
+        this.admitted = new AdmittedSeats(WORKERS_FOR_ADMITTED, workers);
         this.readings = new ReadingJournal(kit.link());
     }
 
@@ -88,12 +91,12 @@ final class OperationDispatcher {
         return recent;
     }
 
-    /** The future is complete, unless this is a long poll or repeats a write that still runs. Throws what the gateway can send as it is. */
+    /**
+     * The future is complete, unless this is a long poll, waits for a seat, or repeats a write that still runs. Throws what the gateway
+     * can send as it is.
+     */
     CompletableFuture<Bytes> answer(Registered operation, SignedInCaller from, Bytes json) {
-        if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
-            throw new LedgerBusyException("the node is not in step with the others");
-        }
-        try {
+        return whileInStep(operation, () -> {
             AccountId account = from.account();
             Caller caller = new Caller(kit, account, from.origin(), kit.personOf(account));
             Supplier<CompletableFuture<Bytes>> work = () -> inPlace(operation, caller, json);
@@ -101,8 +104,17 @@ final class OperationDispatcher {
                 return persons.serve(caller.person().orElseThrow(), work);
             }
             return isAdmitted(account)
-                    ? guests.serveAdmitted(account, work)
+                    ? admitted.serve(account, () -> whileInStep(operation, work)) // it may have waited
                     : guests.serve(from.origin(), () -> regulars.test(account), work);
+        });
+    }
+
+    private CompletableFuture<Bytes> whileInStep(Registered operation, Supplier<CompletableFuture<Bytes>> work) {
+        if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
+            throw new LedgerBusyException("the node is not in step with the others");
+        }
+        try {
+            return work.get();
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
             throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }

@@ -39,7 +39,13 @@ final class OriginShares {
         }
     }
 
-    private synchronized void free(List<String> origin) {
+    /** Whether one of an origin's names holds a place. */
+    synchronized boolean holdsAny(List<String> origin) {
+        return origin.stream().anyMatch(held::containsKey);
+    }
+
+    /** Frees a place that the origin has taken. */
+    synchronized void free(List<String> origin) {
         origin.forEach(name -> held.compute(name, (unused, count) -> count == 1 ? null : count - 1));
         free++;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -41,5 +42,24 @@ class CallerLanesTest {
         gate.complete(null);
         flood.forEach(CompletableFuture::join);
         run(flooder, () -> {}).join();
+    }
+
+    @Test
+    void aKeyWithABacklogGivesUpItsWorkerAfterEachTask() {
+        ExecutorService only = Executors.newSingleThreadExecutor();
+        CallerLanes narrow = new CallerLanes(only, 1);
+        AccountId flooder = new AccountId(Secrets.random());
+        List<String> served = new CopyOnWriteArrayList<>();
+
+        narrow.execute(flooder, gate::join);
+        CompletableFuture<Void> backlog =
+                CompletableFuture.runAsync(() -> served.add("flooder"), task -> narrow.execute(flooder, task));
+        CompletableFuture<Void> modest = CompletableFuture.runAsync(
+                () -> served.add("modest"), task -> narrow.execute(new AccountId(Secrets.random()), task));
+        gate.complete(null);
+        CompletableFuture.allOf(backlog, modest).orTimeout(30, TimeUnit.SECONDS).join();
+        only.shutdown();
+
+        assertThat(served).containsExactly("modest", "flooder");
     }
 }

@@ -9,14 +9,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 class GuestRoomTest {
     private static final List<String> ORIGIN = List.of("address");
 
-    private final GuestRoom room = new GuestRoom(1, 1, 3);
+    private final GuestRoom room = new GuestRoom(1, 1);
 
     private String asGuest(Supplier<String> work) {
         return room.serve(ORIGIN, () -> false, work);
@@ -34,12 +31,6 @@ class GuestRoomTest {
     }
 
     @Test
-    void aFullRoomServesAnAdmittedAccount() {
-        assertThat(asGuest(() -> asRegular(() -> room.serveAdmitted(shop(1), () -> "till"))))
-                .isEqualTo("till");
-    }
-
-    @Test
     void aFullRoomRefusesAGuestAndAFaultFreesItsSeat() {
         assertThatThrownBy(() -> asGuest(() -> asGuest(() -> "second"))).isInstanceOf(LedgerBusyException.class);
         assertThat(asGuest(() -> "later")).isEqualTo("later");
@@ -47,7 +38,7 @@ class GuestRoomTest {
 
     @Test
     void oneAddressLeavesSeatsOfBothSortsToOthers() {
-        GuestRoom larger = new GuestRoom(2, 2, 5);
+        GuestRoom larger = new GuestRoom(2, 2);
         BiFunction<String, Supplier<String>, String> regular =
                 (address, work) -> larger.serve(List.of(address), () -> true, work);
         UnaryOperator<Supplier<String>> afterTwoOfMallory =
@@ -59,30 +50,5 @@ class GuestRoomTest {
                         .apply(() -> regular.apply("anna", () -> regular.apply("bram", () -> "both")))
                         .get())
                 .isEqualTo("both");
-    }
-
-    private static String holding(GuestRoom room, List<Integer> shops, Supplier<String> work) {
-        return shops.isEmpty()
-                ? work.get()
-                : room.serveAdmitted(shop(shops.get(0)), () -> holding(room, shops.subList(1, shops.size()), work));
-    }
-
-    private static AccountId shop(int number) {
-        return new AccountId(Sha256.hash(Bytes.utf8("shop " + number)));
-    }
-
-    @Test
-    void admittedAccountsLeaveAllSeatsOfGuestsAndHaveABoundToo() {
-        assertThat(holding(room, List.of(1, 2, 3), () -> asGuest(() -> asRegular(() -> "parent"))))
-                .isEqualTo("parent");
-        assertThatThrownBy(() -> holding(room, List.of(1, 2, 3, 4), () -> "fourth"))
-                .isInstanceOf(LedgerBusyException.class);
-    }
-
-    @Test
-    void oneAdmittedAccountLeavesSeatsToTheOthers() {
-        assertThatThrownBy(() -> holding(room, List.of(1, 1, 1), () -> "third"))
-                .isInstanceOf(LedgerBusyException.class);
-        assertThat(holding(room, List.of(1, 1, 2), () -> "other")).isEqualTo("other");
     }
 }

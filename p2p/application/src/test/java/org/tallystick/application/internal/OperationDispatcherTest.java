@@ -1,0 +1,260 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerState;
+import org.tallystick.application.Access;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.Operation;
+import org.tallystick.application.internal.Blueprint.Registered;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.members.MembersContract.OrganisationOf;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.gateway.WebApplication.SignedInCaller;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication;
+
+/** The checks and seats of callers who are not staff, on a scripted ledger. A handler that makes another call keeps its seat meanwhile. */
+class OperationDispatcherTest {
+
+    private static final Access ALL = Access.of(caller -> true);
+    private static final PrivateKey KEY = PrivateKey.fromSeed(Hash.ZERO.toArray());
+    private static final AccountId GUEST = AccountCodec.idOf(KEY.publicKey());
+    private static final Genesis GENESIS = Genesis.builder("test", "bft", Instant.EPOCH)
+            .validator(new Validator(
+                    "town", PrivateKey.generate(new SecureRandom()).publicKey(), new NodeId(KEY.publicKey())))
+            .governance(new Governance(
+                    List.of(new Governor(
+                            "town",
+                            GUEST,
+                            PrivateKey.generate(new SecureRandom()).publicKey())),
+                    1,
+                    1))
+            .closedNetwork()
+            .build();
+
+    /** Each takes half of the seats that are left. */
+    private static final List<Integer> SEATS_OF_SIX_SHOPS = List.of(16, 8, 4, 2, 1, 1);
+
+    private static final int SEATS_OF_AN_ADDRESS = 12;
+
+    record Browse() implements Operation.Read<String> {}
+
+    record Complain() implements Operation.Write<String> {}
+
+    private final Queue<Runnable> workers = new ArrayDeque<>();
+    private final List<String> served = new ArrayList<>();
+    private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
+    private final OperationDispatcher dispatcher = new OperationDispatcher(kit(), caller -> false, workers::add);
+
+    private static <T> T stub(Class<T> type, Map<String, Function<Object[], Object>> methods) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (self, method, given) -> methods.get(method.getName()).apply(given)));
+    }
+
+    /** All accounts but the guest are admitted, none is staff, and no write has reached the ledger. */
+    private RunningKit kit() {
+        LedgerState state = stub(
+                LedgerState.class,
+                Map.of(
+                        "keys", given -> CompletableFuture.completedFuture(Optional.empty()),
+                        "queryHere",
+                                given -> Optional.of("town")
+                                        .filter(town -> given[0] instanceof OrganisationOf asked
+                                                && !asked.account().equals(GUEST))));
+        ServiceLink link = new ServiceLink(
+                "town", stub(NodeApplication.Values.class, Map.of("signer", given -> KEY, "text", given -> "")));
+        link.start(stub(
+                Ledger.class,
+                Map.of(
+                        "health", given -> health,
+                        "genesis", given -> GENESIS,
+                        "chainId", given -> Hash.ZERO,
+                        "now", given -> Instant.EPOCH,
+                        "state", given -> state)));
+        return new RunningKit(link, "town", () -> null, new SqlLists(link, null, null));
+    }
+
+    private static AccountId shop(int number) {
+        return new AccountId(Hash.ofWords(number, 0, 0, 0));
+    }
+
+    private CompletableFuture<Bytes> read(AccountId caller, Access access, String json, Supplier<Object> handler) {
+        Registered operation = new Registered(Browse.class, false, access, (asked, request) -> handler.get());
+        return dispatcher.answer(operation, new SignedInCaller(caller, List.of("address")), Bytes.utf8(json));
+    }
+
+    private CompletableFuture<Bytes> browse(AccountId caller, String name) {
+        return read(caller, ALL, "{}", () -> served.add(name));
+    }
+
+    private void whileSixShopsHoldAllSeats(Runnable meanwhile) {
+        holding(
+                IntStream.range(0, SEATS_OF_SIX_SHOPS.size())
+                        .boxed()
+                        .flatMap(shop -> Collections.nCopies(SEATS_OF_SIX_SHOPS.get(shop), shop(shop)).stream())
+                        .toList(),
+                meanwhile);
+    }
+
+    private void holding(List<AccountId> callers, Runnable meanwhile) {
+        if (callers.isEmpty()) {
+            meanwhile.run();
+            return;
+        }
+        assertThat(read(callers.get(0), ALL, "{}", () -> {
+                    holding(callers.subList(1, callers.size()), meanwhile);
+                    return "held";
+                }))
+                .isCompleted();
+    }
+
+    private void runWorkers() {
+        while (!workers.isEmpty()) {
+            workers.remove().run();
+        }
+    }
+
+    @Test
+    void aModestShopGetsItsTurnWhenSixOthersHoldAllSeats() {
+        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
+
+        whileSixShopsHoldAllSeats(() -> {
+            answers.add(browse(shop(7), "first"));
+            answers.add(browse(shop(8), "second"));
+            assertThatThrownBy(() -> browse(shop(5), "flooder")).isInstanceOf(LedgerBusyException.class);
+            assertThat(browse(GUEST, "guest")).isCompleted();
+        });
+        runWorkers();
+
+        assertThat(served).containsExactly("guest", "first", "second");
+        assertThat(answers).allMatch(answer -> answer.getNow(Bytes.EMPTY).equals(Bytes.utf8("true")));
+    }
+
+    @Test
+    void aNodeThatIsNotInStepRunsNoHandlerAlsoForARequestThatHasWaited() {
+        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
+        whileSixShopsHoldAllSeats(() -> answers.add(browse(shop(7), "waited")));
+
+        health = new Health.Closed();
+        runWorkers();
+
+        assertThatThrownBy(() -> browse(GUEST, "guest")).isInstanceOf(LedgerBusyException.class);
+        assertThatThrownBy(() -> answers.get(0).getNow(Bytes.EMPTY)).hasCauseInstanceOf(LedgerBusyException.class);
+        assertThat(served).isEmpty();
+    }
+
+    @Test
+    void theRuleIsAskedBeforeTheRequestIsParsed() {
+        assertThatThrownBy(() -> read(GUEST, Access.of(caller -> false), "[", () -> ""))
+                .hasMessage("NotAllowed");
+        assertThatThrownBy(() -> read(GUEST, ALL, "[", () -> "")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void strangersAndKnownCallersHaveTheirRates() {
+        for (Access once : List.of(Access.anyone(10), ALL.eachAtMost(1))) {
+            assertThat(read(GUEST, once, "{}", () -> "")).isCompleted();
+            assertThatThrownBy(() -> read(GUEST, once, "{}", () -> "")).isInstanceOf(LedgerBusyException.class);
+        }
+    }
+
+    @Test
+    void oneAddressGetsHalfOfTheCallsThatMayRunAtOnce() {
+        Access two = ALL.atOnce(2);
+
+        assertThatThrownBy(() -> read(GUEST, two, "{}", () -> read(shop(1), two, "{}", () -> "")))
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(read(GUEST, two, "{}", () -> "")).isCompleted();
+    }
+
+    @Test
+    void aLongPollHoldsNoSeat() {
+        CompletableFuture<String> later = new CompletableFuture<>();
+        List<CompletableFuture<Bytes>> polls = IntStream.range(0, OperationDispatcher.WORKERS)
+                .mapToObj(poll -> read(shop(1), ALL, "{}", () -> later))
+                .toList();
+
+        later.complete("paid");
+
+        assertThat(polls).allMatch(poll -> poll.getNow(Bytes.EMPTY).equals(Bytes.utf8("\"paid\"")));
+    }
+
+    @Test
+    void theMessageOfAHandlersFaultReachesNoCaller() {
+        assertThatThrownBy(() -> read(GUEST, ALL, "{}", () -> {
+                    throw new IllegalStateException("Zoë");
+                }))
+                .hasMessage("Browse has failed");
+    }
+
+    private CompletableFuture<Bytes> complain(Access access, Instant validUntil, PrivateKey signer) {
+        SignedWrite unsigned = new SignedWrite("{}", Hash.ZERO, 1, validUntil, List.of());
+        Signed<Intent> signed =
+                new DossierContract().codec().sign(Hash.ZERO, unsigned.intent("town", "Complain"), GUEST, signer);
+        SignedWrite write = new SignedWrite("{}", Hash.ZERO, 1, validUntil, signed.signatures());
+        Registered operation =
+                new Registered(Complain.class, true, access, (asked, request) -> served.add("complaint"));
+        return dispatcher.answer(
+                operation, new SignedInCaller(GUEST, List.of("address")), Bytes.utf8(TypedJson.write(write)));
+    }
+
+    @Test
+    void aWriteNeedsItsCallersSignatureInTime() {
+        PrivateKey other = PrivateKey.generate(new SecureRandom());
+
+        assertThatThrownBy(() -> complain(ALL, Instant.EPOCH, other)).hasMessage("WrongSignature");
+        assertThatThrownBy(() -> complain(ALL, Instant.EPOCH.plusSeconds(3_600), KEY))
+                .hasMessage("RequestExpired");
+        assertThat(served).isEmpty();
+    }
+
+    @Test
+    void aRepeatedWriteGetsTheFirstAnswerThoughTheRightHasEnded() {
+        Bytes first = complain(ALL, Instant.EPOCH, KEY).join();
+
+        assertThat(complain(Access.of(caller -> false), Instant.EPOCH, KEY)).isCompletedWithValue(first);
+        assertThat(served).containsExactly("complaint");
+    }
+
+    @Test
+    void guestsAndAdmittedAccountsTakeNoSeatsOfEachOther() {
+        holding(Collections.nCopies(SEATS_OF_AN_ADDRESS, GUEST), () -> {
+            assertThatThrownBy(() -> browse(GUEST, "guest")).isInstanceOf(LedgerBusyException.class);
+            whileSixShopsHoldAllSeats(() -> served.add("all shops"));
+        });
+
+        assertThat(served).containsExactly("all shops");
+    }
+}
