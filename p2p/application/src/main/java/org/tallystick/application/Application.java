@@ -92,7 +92,10 @@ public abstract class Application implements NodeApplication {
          */
         void publish(String folder, Function<String, Optional<Document>> source);
 
-        /** Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. */
+        /**
+         * Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. A run that
+         * fails with {@code Overtaken} is repeated once without a pause.
+         */
         void every(Duration pause, Consumer<Clerk> task);
 
         /** Adds English sentences, each with its remedy, to the node's health. Asked often and on any thread; must not block. */

@@ -67,7 +67,7 @@ final class Chore implements Runnable {
     /** Does the work once, and says whether to go on without a pause. */
     boolean attempt() {
         try {
-            boolean hasMore = work.getAsBoolean();
+            boolean hasMore = workOrRepeat();
             failures = 0;
             problem = Optional.empty();
             return hasMore;
@@ -79,6 +79,18 @@ final class Chore implements Runnable {
             problem = next;
             failures = Math.min(failures + 1, MAX_DOUBLINGS);
             return false;
+        }
+    }
+
+    /** A request may revise a dossier that the work has just read. That is no fault, and must not cost the rest a long pause. */
+    private boolean workOrRepeat() {
+        try {
+            return work.getAsBoolean();
+        } catch (RuntimeException e) {
+            if (!LostRace.explains(e)) {
+                throw e;
+            }
+            return work.getAsBoolean();
         }
     }
 }

@@ -3,10 +3,14 @@ package org.tallystick.application.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Operation;
 
 class ChoreTest {
     private final AtomicBoolean fails = new AtomicBoolean(true);
@@ -32,5 +36,38 @@ class ChoreTest {
         chore.attempt();
         assertThat(chore.nextPause()).hasSeconds(1);
         assertThat(chore.warning()).isEmpty();
+    }
+
+    private static Chore failingWith(RuntimeException... faults) {
+        Queue<RuntimeException> left = new ArrayDeque<>(List.of(faults));
+        return new Chore("file", Duration.ofHours(6), () -> {
+            if (!left.isEmpty()) {
+                throw left.remove();
+            }
+            return false;
+        });
+    }
+
+    @Test
+    void workThatARequestHasOvertakenIsRepeatedAtOnceAndIsNoFault() {
+        for (RuntimeException lost : List.of(Operation.refusal("Overtaken"), new RevertedException("Overtaken", ""))) {
+            Chore overtaken = failingWith(lost);
+
+            overtaken.attempt();
+
+            assertThat(overtaken.warning()).isEmpty();
+        }
+    }
+
+    @Test
+    void workThatIsOvertakenTwiceOrFailsOtherwiseShowsInHealth() {
+        Chore twice = failingWith(Operation.refusal("Overtaken"), Operation.refusal("Overtaken"));
+        Chore other = failingWith(new RevertedException("MissingRole", ""));
+
+        twice.attempt();
+        other.attempt();
+
+        assertThat(twice.warning()).isPresent();
+        assertThat(other.warning()).isPresent();
     }
 }

@@ -1,12 +1,12 @@
 package org.tallystick.application.internal.signin;
 
 import java.util.Optional;
-import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Staff.StaffName;
+import org.tallystick.application.internal.LostRace;
 import org.tallystick.model.Hash;
 
 /** Keeps the name of each person in a dossier, as the provider last gave it. */
@@ -32,8 +32,8 @@ final class StaffNames {
         }
         try {
             clerk.file(current.map(version -> version.revise(wanted)).orElseGet(() -> Edit.create(person, wanted)));
-        } catch (RevertedException e) {
-            if (!e.code().equals("Overtaken")) { // by another browser of this person, which has filed the name
+        } catch (RuntimeException e) {
+            if (!LostRace.explains(e)) { // by another browser of this person, which has filed the name
                 throw e;
             }
         }
