@@ -3,6 +3,9 @@ package org.tallystick.examples.municipality.books;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
@@ -20,32 +23,52 @@ import org.tallystick.model.Hash;
  */
 public record Discrepancy(
         ReportOutcome outcome, boolean isFromBank, String reference, long cents, LocalDate day, boolean isOpen) {
-    /** Beyond this number of open ones, a further one stands only in the answer to its report or upload. */
+    /** Beyond this number of open ones in its pile, a further one stands only in the answer to its report or upload. */
     static final int MAX_OPEN = 200;
 
-    private static final Index<Discrepancy> BY_OPEN =
-            Index.of(Discrepancy.class, "open", found -> found.isOpen() ? List.of(true) : List.of());
+    private static final long SMALL_CENTS = 1_000;
 
-    static final Kind<Discrepancy> KIND = Kind.of(Discrepancy.class).listed().with(BY_OPEN);
+    /** Anyone can send money with any text, so credits have piles of their own. The gravest comes first. */
+    private enum Pile {
+        DEBITS_RETURNS_AND_FAULTS,
+        CREDITS,
+        SMALL_CREDITS
+    }
 
-    /** The oldest first. */
+    private static final Index<Discrepancy> BY_PILE =
+            Index.of(Discrepancy.class, "pile", found -> found.isOpen() ? List.of(found.pile()) : List.of());
+
+    static final Kind<Discrepancy> KIND = Kind.of(Discrepancy.class).listed().with(BY_PILE);
+
+    /** Pile by pile, and in each the oldest first. */
     static List<Version<Discrepancy>> open(Organisation organisation) {
-        return organisation.dossiers().lookup(BY_OPEN, true, 0, MAX_OPEN).versions();
+        return Stream.of(Pile.values())
+                .flatMap(pile -> open(organisation, pile).stream())
+                .toList();
+    }
+
+    private static List<Version<Discrepancy>> open(Organisation organisation, Pile pile) {
+        return organisation.dossiers().lookup(BY_PILE, pile, 0, MAX_OPEN).versions();
     }
 
     /** Files each under the id of what was seen, so one that has been dealt with does not come back. */
     static void raise(Organisation organisation, Map<Hash, Discrepancy> seen, Clerk clerk) {
-        List<Edit<Discrepancy>> unknown = seen.entrySet().stream()
+        Map<Pile, List<Edit<Discrepancy>>> unknown = seen.entrySet().stream()
                 .filter(one -> organisation
                         .dossiers()
                         .find(one.getKey(), Discrepancy.class)
                         .isEmpty())
                 .map(one -> Edit.create(one.getKey(), one.getValue()))
-                .toList();
-        if (!unknown.isEmpty()) {
-            clerk.fileAll(
-                    unknown.stream().limit(MAX_OPEN - open(organisation).size()).toList());
+                .collect(Collectors.groupingBy(edit -> edit.value().pile(), TreeMap::new, Collectors.toList()));
+        unknown.forEach((pile, edits) -> clerk.fileAll(
+                edits.stream().limit(MAX_OPEN - open(organisation, pile).size()).toList()));
+    }
+
+    private Pile pile() {
+        if (cents <= 0 || outcome == ReportOutcome.RETURNED) {
+            return Pile.DEBITS_RETURNS_AND_FAULTS;
         }
+        return cents < SMALL_CENTS ? Pile.SMALL_CREDITS : Pile.CREDITS;
     }
 
     Discrepancy closed() {

@@ -52,6 +52,11 @@ public record BankTask(
         return matter.equals(conclusion.name());
     }
 
+    /** Whether money came in that is no return. Anyone who knows a payout's reference can send that. */
+    boolean isPlainCredit() {
+        return !amount.isEmpty() && !amount.startsWith("-") && asksFor().isEmpty() && !is(Conclusion.RETURNED_TWICE);
+    }
+
     /** Whether the bank has refused a second copy. That says that it has the first, and so is no reason to pay again. */
     boolean isDuplicate() {
         return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && Rejected.meansDuplicate(code);

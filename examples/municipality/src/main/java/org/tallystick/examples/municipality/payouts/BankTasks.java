@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.payouts;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record BankTasks(Town town) {
     /** How long after the closing of a period a statement should have shown its payouts. */
     private static final Duration PATIENCE = Duration.ofDays(7);
 
-    private static final int MAX_LISTED = 200;
+    static final int MAX_LISTED = 200;
 
     /** The oldest first. */
     List<Version<BankTask>> open() {
@@ -106,13 +107,14 @@ record BankTasks(Town town) {
                 .toList();
     }
 
-    /** All that needs a person, given the order that waits for each task that has one. */
+    /** All that needs a person, given the order that waits for each task that has one. Plain credits come last, so they hide nothing. */
     TaskList list(Map<Hash, Hash> waiting) {
         PayoutBook book = new PayoutBook(town);
         Recipients recipients = new Recipients(town);
         BankEvidence evidence = new BankEvidence(town);
         List<Version<BankTask>> open = open();
         List<TaskRow> rows = open.stream()
+                .sorted(Comparator.comparing(task -> task.value().isPlainCredit()))
                 .limit(MAX_LISTED)
                 .map(task -> new TaskRow(
                         task.id(),

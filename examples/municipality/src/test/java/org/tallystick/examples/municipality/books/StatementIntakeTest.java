@@ -173,4 +173,21 @@ class StatementIntakeTest extends BooksOnBench {
         assertThat(uploadStatement()).endsWith(NOTED);
         assertThat(paidBy(town, sold)).isEqualTo(10 * HOUR);
     }
+
+    @Test
+    void aFloodOfCentsHidesNeitherALargeCreditNorADebit() {
+        sale(1);
+        for (int cent = 0; cent <= Discrepancy.MAX_OPEN; cent++) {
+            bank.transferToTown(NEW_IBAN, 1, "2027-00077", DAY);
+        }
+        uploadStatement();
+        transfer(2 * HOUR, "2027-00001");
+        transfer(-1, "2027-00001");
+        bank.transferToTown(NEW_IBAN, 1, "2027-00077", DAY);
+        uploadStatement();
+
+        assertThat(discrepancies(town))
+                .startsWith(WRONG_DIRECTION, WRONG_AMOUNT)
+                .hasSize(Discrepancy.MAX_OPEN + 2);
+    }
 }

@@ -182,4 +182,22 @@ class SettlementOrdersTest {
                 .extracting(UploadRow::id)
                 .containsExactly(report.upload());
     }
+
+    @Test
+    void aPayeesFloodOfCentsPushesNoSecondDebitOffTheList() {
+        String reference = BankReferences.of(town.town()).reference(payout);
+        bank.submit(file);
+        for (int cent = 0; cent < BankTasks.MAX_LISTED; cent++) {
+            bank.transferToTown(IBAN, 1, reference, town.today());
+        }
+        street.upload(bank.statement(Style.USUAL));
+        bank.transferToTown(IBAN, -4_000, reference, town.today());
+        street.upload(bank.statement(Style.USUAL));
+
+        assertThat(tasks())
+                .hasSize(BankTasks.MAX_LISTED)
+                .first()
+                .extracting(row -> row.task().matter())
+                .isEqualTo("DEBITED_TWICE");
+    }
 }
