@@ -1,0 +1,200 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Verdict;
+import org.tallystick.node.internal.tenant.HostLink;
+import org.tallystick.node.internal.tenant.HostRef;
+import org.tallystick.node.internal.tenant.HostTls;
+import org.tallystick.node.internal.tenant.PodSet;
+import org.tallystick.node.internal.tenant.TenantRecord;
+import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.UpkeepThreads;
+
+/** A sender without upkeep, and a receiver that answers as it is told. The tenant is suspended, so no ledger opens. */
+@Timeout(120)
+class TenantMovesTest {
+
+    private static final String NAME = "assen";
+    private static final Answer ACCEPTED = Answer.of(Verdict.ACCEPTED, "");
+
+    private static TestHost keys;
+    private static HostTls tls;
+
+    private final UpkeepThreads threads = new UpkeepThreads();
+
+    /** The kind of each request, with the stage that the sender had recorded by then. */
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+
+    private Path directory;
+    private NodeSettings settings;
+    private TenantRegister register;
+    private TenantMoves moves;
+    private HostLink receiver;
+    private Path votes;
+
+    @BeforeAll
+    static void makeKeys(@TempDir Path home) {
+        keys = TestHost.withNewKeys(home, Map.of());
+        tls = new HostTls(keys.settings.identity().nodeKey(), keys.settings.secret(Setting.PASSPHRASE_FILE));
+    }
+
+    @AfterAll
+    static void closeKeys() {
+        keys.close();
+    }
+
+    @BeforeEach
+    void openSender(@TempDir Path home) throws IOException {
+        directory = home;
+        settings = new NodeSettings("", Map.of(Setting.DIRECTORY, home.toString()));
+        register = TenantRegister.open(home.resolve("register"), "");
+        Tenants tenants = new Tenants(settings, register, /* resources= */ null);
+        tenants.files().prepare(register);
+        moves = new TenantMoves(tenants, new HostLink(tls, register.self().id()));
+        register.admit(new TenantRecord(Hash.ZERO, NAME, Stage.HERE, 2, register.self(), /* suspended= */ true));
+        votes = Files.createDirectories(tenants.files().of(NAME).resolve("store"))
+                .resolve("votes");
+        Files.writeString(votes, "cast");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        moves.link().close();
+        receiver.close();
+        threads.close();
+        register.close();
+        settings.close();
+    }
+
+    private TenantRecord tenant() {
+        return register.of(Hash.ZERO).orElseThrow();
+    }
+
+    /** Starts the receiver, and returns its address. It gives the answers in turn, and hangs up when it has none left. */
+    private String receiver(String id, Answer... answers) throws IOException {
+        receiver = new HostLink(tls, id);
+        receiver.listen(NetworkSettings.address("127.0.0.1:0"), threads, (request, connection) -> {
+            int turn = asked.size();
+            asked.add(request.kind() + " " + tenant().stage());
+            if (turn >= answers.length) {
+                throw new IOException("it hangs up");
+            } else if (answers[turn].verdict() != Verdict.SEND) {
+                return answers[turn];
+            }
+            connection.receive(request, Files.createDirectory(directory.resolve("received")));
+            return ACCEPTED;
+        });
+        return receiver.listenAddress().orElseThrow();
+    }
+
+    private void move(String address) throws IOException {
+        moves.move(moves.tenants().slot(NAME), tenant(), address);
+    }
+
+    private void handOver() throws IOException {
+        moves.handOver(moves.tenants().slot(NAME), tenant());
+    }
+
+    @Test
+    void aTenantIsFencedBeforeItsFilesGoAndThenRemoved() throws IOException {
+        move(receiver("other", new Answer(Verdict.ACCEPTED, 7, ""), Answer.of(Verdict.SEND, "")));
+
+        assertThat(asked).containsExactly("OFFER HERE", "HAND_OVER LEAVING");
+        assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
+        assertThat(tenant().generation()).as("above that of both hosts").isEqualTo(8);
+        assertThat(directory.resolve("received/store/votes")).hasContent("cast");
+        assertThat(votes).doesNotExist();
+    }
+
+    @Test
+    void anOfferThatIsNotAcceptedChangesNothing() throws IOException {
+        TenantRecord before = tenant();
+        String address = receiver("other", Answer.of(Verdict.LATER, "no room"));
+
+        assertThatThrownBy(() -> move(address))
+                .isInstanceOf(LedgerException.class)
+                .hasMessage("no room");
+
+        assertThat(tenant()).isEqualTo(before);
+    }
+
+    @Test
+    void aHostWithTheSameIdIsNotEvenAsked() throws IOException {
+        String address = receiver(register.self().id());
+
+        assertThatThrownBy(() -> move(address)).hasMessageContaining("a copy of its directory");
+
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void onlyARefusalGivesALeavingTenantBack() throws IOException {
+        String address =
+                receiver("other", ACCEPTED, Answer.of(Verdict.LATER, "busy"), Answer.of(Verdict.REFUSED, "taken"));
+
+        assertThatThrownBy(() -> move(address)).hasMessage("busy");
+        assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
+        assertThatThrownBy(this::handOver).hasMessage("taken");
+
+        assertThat(tenant()).isEqualTo(new TenantRecord(Hash.ZERO, NAME, Stage.HERE, 3, register.self(), true));
+        assertThat(votes).hasContent("cast");
+    }
+
+    @Test
+    void anotherHostAtTheReceiversAddressGetsNothing() throws IOException {
+        register.put(tenant().in(Stage.LEAVING, 3, new HostRef("other", receiver("third", ACCEPTED))));
+
+        assertThatThrownBy(this::handOver).hasMessageContaining("now leads to the host third");
+
+        assertThat(asked).isEmpty();
+        assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
+    }
+
+    @Test
+    void afterSilenceOnlyADeclaredLossGivesATenantBackAndWithoutItsVotes() throws IOException {
+        String address = receiver("other", ACCEPTED);
+        String code = new HostRef("other", address).lossCode(Hash.ZERO, 3);
+
+        assertThatThrownBy(() -> move(address)).hasMessageEndingWith("declare-loss=" + code);
+        assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
+        SettingsFile.write(moves.tenants().files().of(NAME), Map.of(Setting.DECLARE_LOSS.key(), code));
+        handOver();
+
+        assertThat(tenant().stage()).isEqualTo(Stage.HERE);
+        assertThat(votes).doesNotExist();
+    }
+
+    @Test
+    void aClaimStopsAtTheFirstPodThatRefusesAndElseGivesTheHighestGeneration() throws IOException {
+        String address = receiver("pod 0", Answer.of(Verdict.REFUSED, "taken"), new Answer(Verdict.ACCEPTED, 5, ""));
+        Optional<PodSet> pods = Optional.of(new PodSet(1, 2, address));
+        TenantRecord breda = new TenantRecord(Hash.ofWords(1, 0, 0, 0), "breda", Stage.HERE, 0, register.self(), true);
+
+        assertThatThrownBy(() -> moves.claim(breda, Set.of(), pods)).hasMessage("taken");
+        assertThat(register.of(breda.chain())).isEmpty();
+
+        assertThat(moves.claim(breda, Set.of(), pods)).isEqualTo(5);
+    }
+}
