@@ -1,8 +1,9 @@
 package org.tallystick.examples.municipality;
 
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -14,6 +15,7 @@ import org.tallystick.application.DossierContract.NoDraft;
 import org.tallystick.application.DossierContract.StatusOf;
 import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Dossiers.Page;
+import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.SignedBy;
@@ -23,16 +25,18 @@ import org.tallystick.application.Orders.Summary;
 public final class Versions {
     private Versions() {}
 
-    /** The versions on all pages of a list, given the page after each position. */
+    /** The versions on all pages of a list, given the page after each position. Of a dossier that is revised meanwhile, the later. */
     public static <T> List<Version<T>> onEveryPage(LongFunction<Page<T>> pageAfter) {
-        List<Version<T>> found = new ArrayList<>();
+        Map<List<Object>, Version<T>> found = new LinkedHashMap<>();
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent()) {
             Page<T> page = pageAfter.apply(next.get());
-            found.addAll(page.versions());
+            for (Version<T> version : page.versions()) {
+                found.put(List.of(version.id(), version.stage() == Stage.CURRENT ? 0 : version.number()), version);
+            }
             next = page.next();
         }
-        return found;
+        return List.copyOf(found.values());
     }
 
     /** The order that made a version current. */

@@ -13,6 +13,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.examples.municipality.bench.BenchLedger;
+import org.tallystick.examples.municipality.bench.BenchRace;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractBench;
 
@@ -59,6 +60,11 @@ public final class BenchRegion {
     /** The account of a name, such as that of an outside supplier or a mother. It has no role. */
     public AccountId account(String name) {
         return ledger.bench().account(name);
+    }
+
+    /** Lets a rival act between the steps of a request. */
+    public BenchRace race() {
+        return ledger.race();
     }
 
     /** Asks a contract. */

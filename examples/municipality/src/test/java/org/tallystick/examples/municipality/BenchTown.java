@@ -27,6 +27,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.bench.BenchKit;
 import org.tallystick.examples.municipality.bench.BenchLedger;
+import org.tallystick.examples.municipality.bench.BenchRace;
 import org.tallystick.examples.municipality.bench.BenchService;
 import org.tallystick.examples.municipality.demo.MadeUpTown;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
@@ -170,6 +171,11 @@ public final class BenchTown {
     /** What the auditor reads with an order now. */
     public List<Note> auditorsNotes(Draft order) {
         return auditorsService().notes(order);
+    }
+
+    /** Lets a rival act between the steps of a request. */
+    public BenchRace race() {
+        return ledger.race();
     }
 
     /** Asks a contract. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.tallystick.application.Clerk;
 import org.tallystick.contracts.agreement.InvoiceRecords.MarkedPayment;
 import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
+import org.tallystick.contracts.agreement.InvoiceRecords.PaidAlready;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -90,6 +91,8 @@ final class PaymentNotes {
 
     /** After a failure some may be noted. Their marks keep a second reading from noting them again. */
     void send(Clerk clerk) {
-        clerk.callEach(List.copyOf(pending.values()));
+        clerk.callEach(
+                List.copyOf(pending.values()),
+                PaidAlready.class); // a report or an upload has noted this mark meanwhile
     }
 }

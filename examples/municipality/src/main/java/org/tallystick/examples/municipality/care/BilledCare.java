@@ -10,6 +10,7 @@ import org.tallystick.contracts.agreement.CareRecords.CaseOf;
 import org.tallystick.contracts.agreement.CareRecords.CaseStanding;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.model.Hash;
@@ -36,12 +37,17 @@ record BilledCare(Kit kit) {
     Billing of(CareCase care) {
         List<CaseBilling> standing = standingOf(care).standing();
         List<CaseBilling> accepted = standing.stream()
-                .filter(billing -> !work(billing.work()).state().isOpen())
+                .filter(billing -> isAccepted(work(billing.work())))
                 .toList();
         int quarters = linesOf(care.ids().onLedger(), accepted).stream()
                 .mapToInt(CareLine::billed)
                 .sum();
         return new Billing(accepted.size(), quarters, accepted.size() < standing.size());
+    }
+
+    /** One that was disputed or withdrawn since the standing was read is no longer open either. */
+    private static boolean isAccepted(WorkRow work) {
+        return work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
     }
 
     /** The lines of a case in some statements, in order, as far as this node has them. */

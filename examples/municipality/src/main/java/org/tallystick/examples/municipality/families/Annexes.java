@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.families;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import org.tallystick.application.Clerk;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.holder.HolderPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
@@ -24,6 +25,11 @@ public final class Annexes {
             PayoutsPart::annex);
 
     private Annexes() {}
+
+    /** Files now what a task would else file while the family's erasure waits for approval. */
+    static void finish(Town town, Hash household, Clerk clerk) {
+        RequestsPart.closeSettled(town, household, clerk);
+    }
 
     static List<Annex> of(Town town, Hash household) {
         return ALL.stream().map(part -> part.apply(town, household)).toList();

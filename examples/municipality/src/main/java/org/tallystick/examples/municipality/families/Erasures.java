@@ -113,6 +113,7 @@ record Erasures(Town town) {
         obstacles(version).stream().findFirst().ifPresent(obstacle -> {
             throw Operation.refusal(obstacle.reason(), "until", obstacle.until().orElse(null));
         });
+        Annexes.finish(town, id, clerk);
         Dossiers dossiers = town.dossiers();
         List<Step> own = dossiers.erasure(List.of(id));
         List<Step> steps = new ArrayList<>(own);

@@ -81,9 +81,9 @@ record PollStore(Kit kit, CodeSeeds seeds) {
 
     /** The roll that an order has adopted, or else its draft. */
     Optional<Version<VoterRoll>> roll(String poll) {
-        return kit.dossiers()
-                .find(rollId(poll), VoterRoll.class)
-                .or(() -> kit.dossiers().draftOf(rollId(poll), VoterRoll.class));
+        // The draft is read first, since its adoption between the two reads would else hide both.
+        Optional<Version<VoterRoll>> draft = kit.dossiers().draftOf(rollId(poll), VoterRoll.class);
+        return kit.dossiers().find(rollId(poll), VoterRoll.class).or(() -> draft);
     }
 
     RollFile fileOf(Version<VoterRoll> roll) {

@@ -133,6 +133,14 @@ final class ClaimOrders {
                 .forEach(claim -> close(claim, clerk));
     }
 
+    /** Does so at once for one household, also with an entered bill whose order still waits. */
+    void closeAllOf(Hash household, Clerk clerk) {
+        town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household).stream()
+                .filter(claim ->
+                        claim.value().isOpen() && !isWaiting(claim.value().bill(), Map.of()))
+                .forEach(claim -> close(claim, clerk));
+    }
+
     private void closeOf(Content order, Clerk clerk) {
         billsOf(order)
                 .filter(bill -> !isWaiting(bill, Map.of()))

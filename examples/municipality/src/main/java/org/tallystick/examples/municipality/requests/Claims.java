@@ -11,6 +11,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
@@ -100,10 +101,11 @@ record Claims(Town town) {
     }
 
     Optional<Booking> bookingOf(Bill bill) {
-        return town.kit()
-                .query(new ClaimOf(bill))
-                .flatMap(id -> town.kit().query(new PaymentOf(id)))
-                .map(Payment::booking);
+        return town.kit().query(new ClaimOf(bill)).flatMap(this::bookingOf);
+    }
+
+    private Optional<Booking> bookingOf(PaymentId payment) {
+        return town.kit().query(new PaymentOf(payment)).map(Payment::booking);
     }
 
     /** Leaves out what the ledger has not booked. */
@@ -121,7 +123,8 @@ record Claims(Town town) {
 
     ClaimView view(Version<CostClaim> version, Optional<Hash> order) {
         CostClaim claim = version.value();
-        Optional<Booking> booking = bookingOf(claim.bill());
+        Optional<PaymentId> payment = town.kit().query(new ClaimOf(claim.bill()));
+        Optional<Booking> booking = payment.flatMap(this::bookingOf);
         Optional<Ruling> standing = claim.ruling()
                 .filter(ruling -> order.isPresent()
                         || booking.equals(Optional.of(ruling.approved() ? Booking.PAID : Booking.CANCELLED)));
@@ -135,7 +138,7 @@ record Claims(Town town) {
                 claim.terms().cents(),
                 claim.photo().isPresent(),
                 claim.advice(),
-                town.kit().query(new ClaimOf(claim.bill())),
+                payment,
                 booking,
                 standing.map(Ruling::reason),
                 order);

@@ -37,9 +37,11 @@ final class ComplaintOrders {
 
     Draft close(CloseComplaint wish, WriteRequest request) {
         Hash id = town.dossiers().get(wish.id(), Complaint.class).id();
+        // Read before the check, so that words which have left the inbox since cannot be put back.
+        Optional<Version<Inquiry>> open = wordsOf(id);
         Operation.require(complaints.isOpen(id), "Overtaken");
         Optional<String> text = Optional.of(TypedText.required(wish.text(), Questions.MAX_LENGTH));
-        wordsOf(id).ifPresent(words -> request.file(words.revise(words.value().with(text, true))));
+        open.ifPresent(words -> request.file(words.revise(words.value().with(text, true))));
         Edit<ComplaintFinding> finding =
                 Edit.create(Complaints.findingOf(id), new ComplaintFinding(id, wish.isUpheld()));
         return request.prepare(closing, town.dossiers().adoption(request.draft(finding)));

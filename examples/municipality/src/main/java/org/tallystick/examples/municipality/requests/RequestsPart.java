@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Request;
@@ -107,6 +108,11 @@ public final class RequestsPart {
                                 .map(Version::id),
                         town.dossiers().lookup(Inquiry.BY_SENDER, id).stream().map(Version::id))
                 .toList();
+    }
+
+    /** Gives a household's settled requests their last version now. A later one would overtake the order that erases them. */
+    public static void closeSettled(Town town, Hash id, Clerk clerk) {
+        new ClaimOrders(town, new Claims(town)).closeAllOf(id, clerk);
     }
 
     /** Whether a request, question or complaint of a household waits for an officer. */

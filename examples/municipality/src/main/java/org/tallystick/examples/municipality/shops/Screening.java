@@ -34,7 +34,9 @@ record Screening(Town town) {
         if (LookAlikes.hasUnusualLetters(shop.name())) {
             found.add(new Suspicion(Concern.UNUSUAL_LETTERS, ""));
         }
-        Stream.concat(ShopRegister.all(town).stream(), ShopRegister.registrations(town).stream())
+        // Read first, so that one which is admitted meanwhile is among the shops.
+        List<Version<Business>> registrations = ShopRegister.registrations(town);
+        Stream.concat(ShopRegister.all(town).stream(), registrations.stream())
                 .filter(other -> !other.id().equals(version.id()))
                 .forEach(other -> found.addAll(likenesses(shop, other)));
         if (town.isOperator()) {

@@ -10,7 +10,6 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
-import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
@@ -76,10 +75,18 @@ public final class OutsideSuppliers {
 
     /** An admitted supplier, or a registration that waits. */
     Optional<SupplierView> view(Party party) {
-        Optional<Version<SupplierDossier>> draft = draft(party);
-        return current(party).or(() -> draft).map(shown -> {
-            SupplierStanding standing = row(party)
-                    .map(row -> row.suspended().isPresent() ? SupplierStanding.SUSPENDED : SupplierStanding.ADMITTED)
+        return view(party, draft(party));
+    }
+
+    /** The draft is read first, so an order that adopts it meanwhile cannot hide both it and the admission. */
+    private Optional<SupplierView> view(Party party, Optional<Version<SupplierDossier>> seen) {
+        Optional<PartyRow> admitted = row(party);
+        Optional<Version<SupplierDossier>> current = admitted.flatMap(row -> current(party));
+        int adopted = current.map(Version::number).orElse(0);
+        Optional<Version<SupplierDossier>> draft = seen.filter(next -> next.number() > adopted);
+        return current.or(() -> draft).map(shown -> {
+            SupplierStanding standing = admitted.map(
+                            row -> row.suspended().isPresent() ? SupplierStanding.SUSPENDED : SupplierStanding.ADMITTED)
                     .orElse(SupplierStanding.WAITING);
             Optional<AwaitedDetails> awaited = draft.map(next -> new AwaitedDetails(
                     next.number(),
@@ -99,15 +106,16 @@ public final class OutsideSuppliers {
 
     /** What a key sees of itself. A key that has been replaced learns nothing new, since a thief may have it. */
     Optional<SupplierView> viewOf(AccountId key) {
-        Optional<Party> own = organisation.kit().query(new SupplierWithKey(new Party(organisation.id()), key));
+        // In the order of a key's life, so that an order which runs meanwhile is not taken for the next stage.
+        Party party = SupplierDossier.partyOf(organisation.id(), key);
+        Optional<Version<SupplierDossier>> registration =
+                draft(party).filter(draft -> draft.value().key().equals(key));
+        boolean wasAdmitted = row(party).isPresent();
+        Optional<Party> own = organisation.supplierWith(key);
         if (own.isPresent()) {
             return view(own.get()).map(OutsideSuppliers::withoutDetailsOfOtherKey);
-        }
-        Party party = SupplierDossier.partyOf(organisation.id(), key);
-        boolean wasAdmitted = row(party).isPresent();
-        if (!wasAdmitted
-                && draft(party).filter(draft -> draft.value().key().equals(key)).isPresent()) {
-            return view(party);
+        } else if (!wasAdmitted && registration.isPresent()) {
+            return view(party, registration);
         }
         SupplierStanding standing = wasAdmitted ? SupplierStanding.REPLACED : SupplierStanding.TURNED_DOWN;
         return organisation

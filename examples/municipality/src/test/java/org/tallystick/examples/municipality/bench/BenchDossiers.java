@@ -122,6 +122,7 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
     }
 
     private <T> List<Version<T>> where(Class<T> kind, Predicate<Filed> condition, Stage... stages) {
+        ledger.race().step();
         return filed().stream()
                 .filter(one -> kind.isInstance(one.value()) && isOpenToReader(one))
                 .filter(condition)

@@ -134,6 +134,7 @@ public final class BenchKit implements Kit {
 
     @Override
     public <R> R query(Query<R> query) {
+        chain.race().step();
         return chain.query(query);
     }
 

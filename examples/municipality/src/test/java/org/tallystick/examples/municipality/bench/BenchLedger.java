@@ -58,6 +58,7 @@ public final class BenchLedger implements BenchTables.Origin {
     private final List<LoggedEvent> events = new ArrayList<>();
     private final Map<String, List<Filed>> filed = new HashMap<>();
     private final Set<String> away = new HashSet<>();
+    private final BenchRace race = new BenchRace();
     private long numbers;
 
     /** Something that a contract may revert. */
@@ -86,6 +87,11 @@ public final class BenchLedger implements BenchTables.Origin {
     /** For accounts, signatures and time. */
     public ContractBench bench() {
         return bench;
+    }
+
+    /** Lets a rival act between the steps of a request. */
+    public BenchRace race() {
+        return race;
     }
 
     List<Filed> filedBy(String organisation) {
@@ -157,6 +163,7 @@ public final class BenchLedger implements BenchTables.Origin {
     }
 
     private <R> R logged(AccountId sender, Attempt<R> transaction) {
+        race.step();
         Instant time = bench.now();
         R answer = unchecked(transaction);
         Receipt receipt = bench.receipt();

@@ -17,6 +17,7 @@ import org.tallystick.projection.BenchTables;
 record BenchLists(BenchLedger ledger) implements Lists {
     @Override
     public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
+        ledger.race().step();
         return BenchTables.read(ledger, sql, connection -> {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 for (int i = 0; i < arguments.length; i++) {

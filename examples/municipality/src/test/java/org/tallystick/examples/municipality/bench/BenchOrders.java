@@ -90,6 +90,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
 
     @Override
     public Optional<Summary> summary(Hash id) {
+        ledger.race().step();
         return ledger.query(new OrderOf(id)).map(order -> {
             Standing standing = Standing.valueOf(order.state().name());
             return new Summary(

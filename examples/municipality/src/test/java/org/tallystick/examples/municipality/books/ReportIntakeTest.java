@@ -85,4 +85,18 @@ class ReportIntakeTest extends BooksOnBench {
                 .map(open -> open.found().outcome() + " " + open.found().reference())
                 .containsExactlyInAnyOrder("UNREADABLE r-7", "REFUSED " + BOUGHT, "UNKNOWN_NUMBER ");
     }
+
+    @Test
+    void aStatementIsTakenThoughTheSystemReportsItsPaymentMeanwhile() {
+        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        region.race().atEveryStep(race -> {
+            Paid report = new Paid("a", BOUGHT, -1, DAY, bank.transferToTown(ibanOf(neighbour), -1, "2027-00001", DAY));
+            byte[] statement = bank.statement(Style.USUAL);
+
+            assertThat(race.run(() -> upload(town, statement), () -> take(report)))
+                    .singleElement()
+                    .isIn(ReportOutcome.PART_PAYMENT, ReportOutcome.DUPLICATE);
+            assertThat(paidBy(town, bought)).isEqualTo(race.turn());
+        });
+    }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Kit;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
@@ -186,5 +187,21 @@ class CareBillingTest {
                 .term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31));
         BenchTerms.agree(next.rate("Kraamzorg", 6_400).care(3).build(), bench.insurer, bench.home);
         assertThat(bench.proposal().entry().orElseThrow().cases()).hasSize(3);
+    }
+
+    @Test
+    void aCaseWhoseStatementIsDisputedWhileTheTaskLooksIsNotFiledAway() {
+        bench.closed(2, 10);
+        Kit kit = bench.home.organisation().kit();
+        CareBilling billing = new CareBilling(kit, new CareCases(kit), new CareParties(kit), new BilledCare(kit));
+        bench.region.race().atEveryStep(race -> {
+            Hash work = bench.submit();
+
+            race.runTask(
+                    () -> billing.fileAway(bench.home.clerk()),
+                    () -> bench.decide(bench.insurer, WorkDecision.DISPUTE, work));
+
+            assertThat(bench.proposal().ready()).isEqualTo(3);
+        });
     }
 }

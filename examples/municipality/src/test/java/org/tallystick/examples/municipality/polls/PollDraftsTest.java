@@ -106,4 +106,15 @@ class PollDraftsTest {
         desk.approve(order);
         changes.forEach(change -> desk.refuses("PollIsFixed", change));
     }
+
+    @Test
+    void theRollIsFoundWhileItsOrderRuns() {
+        desk.ledger.race().atEveryStep(race -> {
+            String poll = desk.draftFor(3);
+            Draft order = desk.officer(new ProposePoll(poll));
+
+            assertThat(race.run(() -> desk.officer(new ShowVoterRoll(poll)), () -> desk.approve(order)))
+                    .isPresent();
+        });
+    }
 }

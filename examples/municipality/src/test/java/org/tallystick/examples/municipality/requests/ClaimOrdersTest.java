@@ -13,7 +13,11 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.BenchPeople;
@@ -23,6 +27,8 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
 import org.tallystick.examples.municipality.requests.CostClaim.Advice;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
@@ -161,5 +167,37 @@ class ClaimOrdersTest {
 
         assertThat(inbox()).isEmpty();
         assertThat(town.warnings(town.officer(entry(trip(100))))).doesNotContain("AgainstAdvice");
+    }
+
+    @Test
+    void anEnteredBillThatIsPaidWhileItIsListedIsAbsentOrPaid() {
+        Scheme large = people.scheme(SchemeDesk.bills("Trips"), 10_000_000);
+        town.race().atEveryStep(race -> {
+            Family other = people.family("Bos" + race.turn(), large);
+            Draft order = town.officer(new EnterCosts(other.right(large), trip(100), Blob.of(PHOTO)));
+
+            assertThat(race.run(() -> town.officer(new RequestsOf(other.id())), () -> town.approve(order))
+                            .claims())
+                    .allMatch(claim -> claim.booking().equals(Optional.of(Booking.PAID)));
+        });
+    }
+
+    @Test
+    void theSweepChangesNoWithdrawnRequestUnderAnErasureThatWaitsForApproval() {
+        ClaimTerms terms = trip(700);
+        ask(terms);
+        AccountId key = people.key(family, scheme);
+        PaymentId payment = town.query(new ClaimOf(new Bill(right, terms.request(right, PHOTO))))
+                .orElseThrow();
+        town.call(
+                people.phone(family.letter()), new RelayDeeds(List.of(people.instruction(key, new Withdraw(payment)))));
+        town.officer(new BlockRights(List.of(right)));
+        town.advance(Duration.ofDays(10));
+        Draft erasure = town.officer(new EraseFamily(family.id()));
+        town.advance(Duration.ofDays(5));
+
+        town.runTasks();
+
+        assertThat(town.tryToApprove(erasure)).as("the failed steps").isEmpty();
     }
 }

@@ -1,14 +1,22 @@
 package org.tallystick.examples.municipality.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.BenchPeople;
+import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
 import org.tallystick.model.Hash;
 
 class ComplaintsTest {
@@ -34,5 +42,28 @@ class ComplaintsTest {
         assertThat(Complaints.hasRoom(flood, FIRST)).isFalse();
         assertThat(Complaints.hasRoom(flood, Optional.of(Parent.SECOND))).isTrue();
         assertThat(Complaints.hasRoom(flood, DESK)).isTrue();
+    }
+
+    @Test
+    void aSecondClosingNeverPutsAClosedComplaintBackIntoTheInbox() {
+        BenchTown town = new BenchTown();
+        BenchPeople people = new BenchPeople(town);
+        Hash household = people.family("Aal", people.scheme("Kindpakket")).id();
+        town.race().atEveryStep(race -> {
+            town.officer(new EnterComplaint(household, "Rude at the desk"));
+            Hash complaint = town.officer(new ShowInbox())
+                    .questions()
+                    .get(0)
+                    .question()
+                    .complaint()
+                    .orElseThrow();
+            Draft first = town.officer(new CloseComplaint(complaint, true, "We are sorry"));
+            CloseComplaint second = new CloseComplaint(complaint, false, "It was not so");
+
+            Throwable refusal = race.run(() -> catchThrowable(() -> town.officer(second)), () -> town.approve(first));
+
+            assertThat(Stream.ofNullable(refusal).map(Throwable::getMessage)).isSubsetOf("Overtaken", "NoDraft");
+            assertThat(town.officer(new ShowInbox()).questions()).isEmpty();
+        });
     }
 }

@@ -32,6 +32,8 @@ import org.tallystick.examples.municipality.requests.RequestOperations.AskQuesti
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
+import org.tallystick.examples.municipality.shops.ShopFindings.Concern;
+import org.tallystick.examples.municipality.shops.ShopFindings.Suspicion;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
@@ -46,6 +48,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -270,5 +273,21 @@ class ShopOrdersTest {
         assertThat(town.tryToApprove(admission)).containsExactly("NoDraft");
         town.approve(erasure);
         assertThat(town.call(newcomer, new MyShop())).isEmpty();
+    }
+
+    @Test
+    void aShopThatIsAdmittedDuringAScreeningIsStillCompared() {
+        town.race().atEveryStep(race -> {
+            String name = "Twin " + race.turn();
+            Draft order = town.officer(admission(people.registered(name), scheme));
+            AccountId copy = town.account("copy of " + name);
+            String iban = Shopkeepers.details(name, Trade.TOYS).iban();
+            town.call(copy, new RegisterShop(DETAILS.withIban(iban), Optional.empty()));
+
+            assertThat(race.run(() -> town.officer(new ShowShop(copy)), () -> town.approve(order))
+                            .suspicions())
+                    .contains(new Suspicion(Concern.SAME_IBAN, name));
+            town.officer(new TurnDownShops(List.of(copy)));
+        });
     }
 }

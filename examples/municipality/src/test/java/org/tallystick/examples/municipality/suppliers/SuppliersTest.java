@@ -226,4 +226,27 @@ class SuppliersTest {
 
         assertThat(warningsOf(order)).containsExactly("suppliers.sameNumber", "suppliers.similarName");
     }
+
+    @Test
+    void aSupplierThatAsksWhileItIsAdmittedWaitsOrIsAdmitted() {
+        region.race().atEveryStep(race -> {
+            BenchSupplier supplier = BenchSupplier.registered(region, town, "Supplier " + race.turn());
+            Draft order = town.call(town.budgetHolder(0), supplier.admission(Optional.empty()));
+            SupplierView before = supplier.view();
+
+            assertThat(race.run(supplier::view, () -> town.approve(order))).isIn(before, supplier.view());
+        });
+    }
+
+    @Test
+    void aNewCodeThatAsksWhileItReplacesTheLostOneIsNotTurnedDown() {
+        gardener.admitted();
+        region.race().atEveryStep(race -> {
+            BenchSupplier again = BenchSupplier.registered(town, region.account("code " + race.turn()), FIRST);
+            Draft order = town.call(town.budgetHolder(0), again.admission(Optional.of(gardener.party())));
+            SupplierView before = again.view();
+
+            assertThat(race.run(again::view, () -> town.approve(order))).isIn(before, again.view());
+        });
+    }
 }
