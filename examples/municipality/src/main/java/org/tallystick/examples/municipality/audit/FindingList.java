@@ -60,8 +60,9 @@ record FindingList(Town town) {
 
     private Stream<AuditFinding> all(AuditYear year) {
         YearRecords records = new YearRecords(town, year);
-        Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
+        // The payouts are read first, so that the account of each is among those of the shops.
         List<PayoutTrail> payouts = new PayoutTrails(town).of(year);
+        Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
         return Stream.<Supplier<List<AuditFinding>>>of(
                         () -> AccountFindings.of(shops, payouts),
                         () -> TwinFindings.of(shops.values()),

@@ -19,6 +19,7 @@ import org.tallystick.examples.municipality.BenchStreet;
 import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.audit.AuditOperations.AuditedPayout;
 import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
+import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListAuditedPayouts;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTotals;
@@ -132,5 +133,23 @@ class FindingListTest {
                 .containsExactly(erasure.draftOrder());
         town.carryOut(new CallOffErasure(number));
         assertThat(findings(FindingRule.ERASED_SOON)).isEmpty();
+    }
+
+    @Test
+    void aShopThatIsPaidAtItsNewAccountWhileTheAuditorReadsIsNotPaidToAnUnknownOne() {
+        int stepsToReadShopsAndPayouts = 6;
+        ListFindings asked = new ListFindings(Optional.empty(), Optional.of(FindingRule.PAID_TO_UNKNOWN_ACCOUNT), 0);
+        for (int step = 1; step <= stepsToReadShopsAndPayouts; step++) {
+            BenchTown busy = new BenchTown();
+            BenchStreet street = BenchStreet.in(busy);
+            street.sell(100);
+
+            FindingPage page = busy.race().atStep(step).run(() -> busy.auditor(asked), () -> {
+                busy.carryOut(new ChangeShop(street.shop(), BenchStreet.SHOP.withIban(Shopkeepers.iban("5550000001"))));
+                street.closePeriod();
+            });
+
+            assertThat(page.findings()).as("at step %d", step).isEmpty();
+        }
     }
 }

@@ -23,6 +23,12 @@ public final class BenchRace {
         }
     }
 
+    /** Has the rival come before one step, counted from 1. For a scene that cannot be played twice on one ledger. */
+    public BenchRace atStep(int step) {
+        turn = step;
+        return this;
+    }
+
     /** The number of this scene, from 1. */
     public int turn() {
         return turn;
