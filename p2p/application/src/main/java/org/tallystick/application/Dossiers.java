@@ -17,6 +17,9 @@ import org.tallystick.model.Hash;
  *
  * <p>Safe for use by several threads; methods block. A version that is erased, or past its term, is absent. One that cannot be read
  * now is never absent: the method throws {@link LedgerBusyException}. A {@code Class} argument may be an interface of several kinds.
+ *
+ * <p>Lookups, pages and searches read no snapshot. A dossier that is revised during a call is in its answer once, in the old or the new
+ * version. One that is revised between two pages moves to the place of the newest.
  */
 public interface Dossiers {
     /** The most versions in an answer. */

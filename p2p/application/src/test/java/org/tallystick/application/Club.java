@@ -39,6 +39,17 @@ final class Club extends Application {
     /** Shared with another club. */
     record Challenge(String text) {}
 
+    /** Private and not guarded. A test can have something happen at the moment when its thread reads one. */
+    record Locker(int number, String room, String holder) {
+        static final ThreadLocal<Runnable> AT_NEXT_READ = ThreadLocal.withInitial(() -> () -> {});
+
+        Locker {
+            Runnable action = AT_NEXT_READ.get();
+            AT_NEXT_READ.remove();
+            action.run();
+        }
+    }
+
     record DraftFellows(List<Fellow> fellows) implements Write<Draft> {}
 
     record ChangeIban(Hash id, String iban) implements Write<Draft> {}
@@ -70,6 +81,8 @@ final class Club extends Application {
     static final Index<Fellow> BY_NUMBER = Index.unique(Fellow.class, "number", fellow -> List.of(fellow.number()));
     static final Index<Remark> BY_SENDER = Index.of(Remark.class, "from", remark -> List.of(remark.from()));
     static final Index<Vendor> BY_NAME = Index.unique(Vendor.class, "name", vendor -> List.of(vendor.name()));
+    static final Index<Locker> BY_DOOR = Index.unique(Locker.class, "door", locker -> List.of(locker.number()));
+    static final Index<Locker> BY_ROOM = Index.of(Locker.class, "room", locker -> List.of(locker.room()));
 
     final OrderKind change;
     private final Queue<BiConsumer<Kit, Clerk>> tasks = new ConcurrentLinkedQueue<>();
@@ -102,6 +115,7 @@ final class Club extends Application {
         club.keep(Kind.of(Vendor.class).listed().selfRegistered().with(BY_NAME).searchedBy(one -> List.of(one.name())));
         club.keep(Kind.of(Remark.class).with(BY_SENDER));
         club.keep(Kind.of(Challenge.class).shared().searchedBy(one -> List.of(one.text())));
+        club.keep(Kind.of(Locker.class).with(BY_DOOR).with(BY_ROOM).searchedBy(one -> List.of(one.room())));
         club.order(change);
         club.every(
                 Duration.ofMillis(20),

@@ -12,6 +12,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.ChangesAfter;
 import org.tallystick.application.DossierContract.Numbered;
+import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.DossierContract.Verdict;
 import org.tallystick.application.DossierContract.VersionStatus;
 import org.tallystick.application.Dossiers.Kind;
@@ -144,6 +145,8 @@ final class DossierIndex {
             change++;
             if (reader.isOpenToUs(status)) {
                 index(status, change == status.stored().position(), update);
+            } else if (status.head().shelf() == Shelf.SHARED) {
+                removeReplaced(status, update); // an earlier version may have been sent to us
             }
         }
         table.apply(terms.scope(), from, cursorAt(change), update);
@@ -166,6 +169,10 @@ final class DossierIndex {
         } else if (!isFiling) {
             update.removeVersion(status.stored().commitment());
         }
+        removeReplaced(status, update);
+    }
+
+    private void removeReplaced(VersionStatus status, TermUpdate update) {
         if (status.stored().verdict() == Verdict.ACCEPTED && status.stored().base() > 0) {
             reader.status(status.id().dossier(), status.stored().base())
                     .ifPresent(base -> update.removeVersion(base.stored().commitment()));

@@ -3,14 +3,19 @@ package org.tallystick.application.internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Adopt;
@@ -143,13 +148,13 @@ record DossierStore(
             throw new IllegalArgumentException("the index " + by.name() + " is not unique");
         }
         searchable().catchUp();
-        List<String> terms = values.stream()
+        Set<String> terms = values.stream()
                 .map(value -> searchable().terms().ofValue(by, value))
-                .toList();
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         Map<Hash, Version<T>> found = new LinkedHashMap<>();
-        for (TermRow row : searchable().rows(terms)) {
+        for (TermRow row : searchable().rows(List.copyOf(terms))) {
             if (!found.containsKey(row.dossier())) {
-                inStage(row, Stage.CURRENT, by.type()).ifPresent(version -> found.put(version.id(), shown(version)));
+                currentOf(row, terms, by.type()).ifPresent(version -> found.put(version.id(), shown(version)));
             }
         }
         return List.copyOf(found.values());
@@ -158,31 +163,38 @@ record DossierStore(
     @Override
     public <T> Page<T> lookup(Index<T> by, Object value, long after, int max) {
         catalogue.requireKept(by);
-        return page(by.type(), searchable().terms().ofValue(by, value), Stage.CURRENT, after, max);
+        return page(rowsAfter(searchable().terms().ofValue(by, value), max), eachOnce(by.type()), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> all(Class<T> kind, long after, int max) {
-        return page(kind, searchable().terms().ofKind(catalogue.of(kind).type()), Stage.CURRENT, after, max);
+        String term = searchable().terms().ofKind(catalogue.of(kind).type());
+        return page(rowsAfter(term, max), eachOnce(kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> drafts(Class<T> kind, long after, int max) {
-        return page(kind, searchable().terms().ofDrafts(catalogue.of(kind).type()), Stage.DRAFT, after, max);
+        String term = searchable().terms().ofDrafts(catalogue.of(kind).type());
+        return page(rowsAfter(term, max), row -> draftIn(row, kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> newest(Class<T> kind, long before, int max) {
         String term = searchable().terms().ofKind(catalogue.of(kind).type());
         long start = before == 0 ? Long.MAX_VALUE : before;
-        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), Stage.CURRENT, start, max);
+        return page(position -> searchable().rowsBefore(term, position, max + 1), eachOnce(kind), start, max);
     }
 
-    private <T> Page<T> page(Class<T> kind, String term, Stage stage, long after, int max) {
-        return page(kind, position -> searchable().rows(term, List.of(), position, max + 1), stage, after, max);
+    private LongFunction<List<TermRow>> rowsAfter(String term, int max) {
+        return position -> searchable().rows(term, List.of(), position, max + 1);
     }
 
-    private <T> Page<T> page(Class<T> kind, LongFunction<List<TermRow>> rowsFrom, Stage stage, long after, int max) {
+    /** @param rowsFrom gives at most one row more than {@code max} */
+    private <T> Page<T> page(
+            LongFunction<List<TermRow>> rowsFrom,
+            Function<TermRow, Optional<Version<T>>> versionOf,
+            long after,
+            int max) {
         requirePageSize(max);
         searchable().catchUp();
         List<Version<T>> found = new ArrayList<>();
@@ -191,7 +203,7 @@ record DossierStore(
         do {
             rows = rowsFrom.apply(position);
             for (TermRow row : rows) {
-                Optional<Version<T>> version = inStage(row, stage, kind);
+                Optional<Version<T>> version = versionOf.apply(row);
                 if (version.isPresent() && found.size() == max) {
                     return new Page<>(found, Optional.of(position));
                 }
@@ -202,11 +214,37 @@ record DossierStore(
         return new Page<>(found, Optional.empty());
     }
 
+    /** Reads current versions for one page, on which a dossier stands once even if it is revised meanwhile. */
+    private <T> Function<TermRow, Optional<Version<T>>> eachOnce(Class<T> kind) {
+        Set<Hash> dossiers = new HashSet<>();
+        return row -> currentOf(row, Set.of(row.term()), kind).filter(version -> dossiers.add(version.id()));
+    }
+
+    /**
+     * The current version that a row stands for. The ledger goes on while rows are read, so the row of a version that has been
+     * replaced stands for its successor, if that has one of the terms that were asked for.
+     */
+    private <T> Optional<Version<T>> currentOf(TermRow row, Set<String> asked, Class<T> kind) {
+        return statusOf(row).flatMap(status -> switch (VersionReader.stageOf(status)) {
+            case CURRENT -> read(status, kind);
+            case REPLACED -> peek(row.dossier(), 0, kind).filter(version -> hasAny(asked, (Record) version.value()));
+            case DRAFT, DISCARDED -> Optional.empty();
+        });
+    }
+
+    private boolean hasAny(Set<String> terms, Record value) {
+        return !Collections.disjoint(terms, searchable().terms().all(catalogue.of(value.getClass()), value));
+    }
+
     /** Asks for the stage first, so that no attachment is opened in vain. */
-    private <T> Optional<Version<T>> inStage(TermRow row, Stage stage, Class<T> kind) {
-        return reader.status(idOf(row.dossier()), row.version())
-                .filter(status -> VersionReader.stageOf(status) == stage)
+    private <T> Optional<Version<T>> draftIn(TermRow row, Class<T> kind) {
+        return statusOf(row)
+                .filter(status -> VersionReader.stageOf(status) == Stage.DRAFT)
                 .flatMap(status -> read(status, kind));
+    }
+
+    private Optional<VersionStatus> statusOf(TermRow row) {
+        return reader.status(idOf(row.dossier()), row.version());
     }
 
     @Override
@@ -223,7 +261,7 @@ record DossierStore(
         for (List<String> terms : List.of(wholeWords(type, wanted), beginnings(type, wanted))) {
             for (TermRow row : searchable().rows(terms.get(0), terms.subList(1, terms.size()), 0, MAX_PAGE)) {
                 if (found.size() < max && !found.containsKey(row.dossier())) {
-                    inStage(row, Stage.CURRENT, type)
+                    currentOf(row, Set.of(row.term()), type)
                             .filter(version -> SearchWords.match(
                                     wanted, SearchWords.of(kind.searchable().apply(version.value()))))
                             .ifPresent(version -> found.put(version.id(), shown(version)));
