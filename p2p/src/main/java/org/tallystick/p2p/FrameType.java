@@ -21,7 +21,7 @@ enum FrameType {
     SYNC_REQUEST(18, Frames.withPayload(MessageKind.SYNC_REQUEST.maxBytes()), SendPriority.PROMPT),
     SYNC_RESPONSE(19, Frames.withPayload(MessageKind.SYNC_RESPONSE.maxBytes()), SendPriority.BULK),
     RELAY(20, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
-    RELAYED(21, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
+    RELAYED(21, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.FOREIGN),
     UNREACHABLE(22, 64, SendPriority.PROMPT),
     ATTACHMENT(23, Frames.withPayload(MessageKind.ATTACHMENT.maxBytes()), SendPriority.BULK),
     PEERS(24, 4 << 10, SendPriority.PROMPT),

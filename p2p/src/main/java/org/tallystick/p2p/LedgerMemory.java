@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
@@ -118,8 +119,13 @@ final class LedgerMemory {
         return some.stream().mapToLong(held).sum();
     }
 
+    /** The largest of the validators or of the other peers, whichever hold more; else many small peers would outweigh a validator. */
     private static Optional<PeerChannel> largest(Collection<PeerChannel> some, ToLongFunction<PeerChannel> held) {
-        return some.stream().filter(channel -> held.applyAsLong(channel) > 0).max(Comparator.comparingLong(held));
+        Map<Boolean, List<PeerChannel>> byRank = some.stream()
+                .filter(channel -> held.applyAsLong(channel) > 0)
+                .collect(Collectors.partitioningBy(PeerChannel::isEssential));
+        boolean validatorsHoldMore = total(byRank.get(true), held) > total(byRank.get(false), held);
+        return byRank.get(validatorsHoldMore).stream().max(Comparator.comparingLong(held));
     }
 
     /** Gives the shares back. Idempotent. */

@@ -110,6 +110,16 @@ final class PeerChannel implements FrameAssembler.Sink {
         return outbox.otherBytes();
     }
 
+    /** The bytes of the waiting frames that this node relays for others. */
+    long queuedForeignBytes() {
+        return outbox.foreignBytes();
+    }
+
+    /** Whether the ledger cannot do without the peer, which must be known. */
+    boolean isEssential() {
+        return ledger.peers().isEssential(peer);
+    }
+
     /** The number given to it by the table of peers while it is up. */
     int slot() {
         return slot;

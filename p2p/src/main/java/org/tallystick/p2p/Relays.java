@@ -13,7 +13,7 @@ import org.tallystick.spi.transport.MessageKind;
 
 /**
  * Sends consensus messages to nodes that are not connected through one that may be, and does the same for others: one
- * hop, at a limited rate for each peer, above which messages are dropped. I/O thread only.
+ * hop, at a limited rate for each peer, above which messages are dropped. Only validators reach validators. I/O thread only.
  */
 final class Relays {
     private static final int MAX_DEAD_ENDS = 1024;
@@ -70,11 +70,20 @@ final class Relays {
             return;
         }
         PeerChannel to = peers.get(target);
-        if (to == null || to == from) {
+        if (to == null || to == from || (to.isEssential() && !from.isEssential())) {
             from.offer(Frames.unreachable(target));
-        } else {
+        } else if (!to.isEssential() || hasRoomForValidators(to, payload.length)) {
             to.offer(Frames.relayed(payload));
         }
+    }
+
+    /** Waiting frames count against their receiver when memory is short, so those for validators must stay few. */
+    private boolean hasRoomForValidators(PeerChannel to, int size) {
+        long waiting = peers.all().stream()
+                .filter(peer -> peer.queuedForeignBytes() > 0 && peer.isEssential())
+                .mapToLong(PeerChannel::queuedForeignBytes)
+                .sum();
+        return waiting + size <= to.ledger().limits().totalQueueBytes() / 8;
     }
 
     /** A peer hands a message on to this node. */

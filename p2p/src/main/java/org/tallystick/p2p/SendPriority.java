@@ -10,5 +10,7 @@ enum SendPriority {
     /** Small messages: status, requests, announcements. */
     PROMPT,
     /** Large ones: blocks, and items of gossip. */
-    BULK
+    BULK,
+    /** Messages that this node relays for others. It cannot judge them, so they delay none of its own. */
+    FOREIGN
 }

@@ -49,6 +49,7 @@ final class SendQueue {
         queues.put(SendPriority.URGENT, new Queue(limits.urgentQueueBytes()));
         queues.put(SendPriority.PROMPT, new Queue(limits.promptQueueBytes()));
         queues.put(SendPriority.BULK, new Queue(limits.bulkQueueBytes()));
+        queues.put(SendPriority.FOREIGN, new Queue(limits.bulkQueueBytes()));
     }
 
     Offer offer(OutFrame frame) {
@@ -79,7 +80,14 @@ final class SendQueue {
     /** The bytes that wait outside the urgent lane. */
     long otherBytes() {
         synchronized (lock) {
-            return queues.get(SendPriority.PROMPT).bytes + queues.get(SendPriority.BULK).bytes;
+            return bytes() - queues.get(SendPriority.URGENT).bytes;
+        }
+    }
+
+    /** The bytes that wait to be relayed. */
+    long foreignBytes() {
+        synchronized (lock) {
+            return queues.get(SendPriority.FOREIGN).bytes;
         }
     }
 

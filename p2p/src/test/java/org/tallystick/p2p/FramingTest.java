@@ -109,7 +109,7 @@ class FramingTest extends TransportTestBase {
     @Test
     void aFrameInsideAnotherOfItsLaneEndsTheConnection() throws Exception {
         peer.sendSegment(FrameType.CONSENSUS.code() | Segments.MORE, FULL);
-        peer.send(Frames.relayed(new byte[1]));
+        peer.send(Frames.relay(idOf(3), new byte[1]));
         assertCutOff("inside one of type CONSENSUS");
     }
 

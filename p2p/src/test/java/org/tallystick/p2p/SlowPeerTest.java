@@ -2,6 +2,7 @@ package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -156,6 +157,28 @@ class SlowPeerTest extends TransportTestBase {
         await("the end", () -> node.listener().disconnected().size() == 1);
         assertThat(node.listener().disconnected().get(0).peer()).isEqualTo(idOf(3));
         assertThat(node.listener().up()).containsExactly(idOf(2));
+    }
+
+    @Test
+    void strangersThatEachHoldLittleGiveWayToTheLargeMessageOfAValidator() throws Exception {
+        TransportLimits limits = TransportLimits.DEFAULT.withTotalUnfinishedBytes(16L * Segments.MAX_BODY);
+        TestNode node = start(1, transport().limits(limits), idOf(2)::equals);
+        RawPeer validator = peerOf(node, 2);
+        for (int stranger = 10; stranger < 15; stranger++) {
+            beginFrame(peerOf(node, stranger), 2);
+        }
+
+        beginFrame(validator, 7);
+
+        await("the end", () -> node.listener().disconnected().size() == 1);
+        assertThat(node.listener().up()).contains(idOf(2));
+    }
+
+    private static void beginFrame(RawPeer peer, int segments) throws IOException {
+        for (int i = 0; i < segments; i++) {
+            peer.sendSegment(FrameType.CONSENSUS.code() | Segments.MORE, new byte[Segments.MAX_BODY]);
+        }
+        peer.roundTrip();
     }
 
     @Test
