@@ -76,11 +76,12 @@ final class GossipTopic {
         send(peer, FrameType.REQUEST, wanted);
     }
 
+    /** A peer gets an item once, or 32 bytes would buy it a whole block again and again. */
     void onRequest(PeerChannel peer, List<Hash> ids) {
         List<Hash> missing = new ArrayList<>();
         for (Hash id : ids) {
             OutFrame frame = cache.frame(id);
-            if (frame == null) {
+            if (frame == null || cache.isKnown(cache.note(id), peer.slot())) {
                 missing.add(id);
             } else {
                 deliver(peer, cache.note(id), frame);
@@ -97,11 +98,14 @@ final class GossipTopic {
         }
     }
 
+    /** The listener may have dropped an item that it once offered, and want it again. */
     void onItem(PeerChannel peer, Hash id, byte[] payload) {
         long item = cache.find(id);
-        if (item != ItemCache.ABSENT) {
+        boolean isNew = item == ItemCache.ABSENT;
+        if (!isNew) {
             cache.setKnown(item, peer.slot());
-        } else if (fetches.arrived(id, peer)) {
+        }
+        if (isNew ? fetches.arrived(id, peer) : listener.wants(topic, id)) {
             listener.onGossip(peer.peer(), topic, id, payload);
         }
     }

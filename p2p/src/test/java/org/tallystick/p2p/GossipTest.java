@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.testkit.net.TestNode;
@@ -169,6 +171,22 @@ class GossipTest extends TransportTestBase {
     }
 
     @Test
+    void aPeerThatAsksForAnItemAgainAndAgainGetsItOnce() throws Exception {
+        node.network().publish(Topic.TRANSACTIONS, item(2), CONTENT);
+        announced(first);
+
+        request(first, item(2), item(2), item(2));
+        request(first, item(2));
+        first.send(Frames.direct(MessageKind.STATUS, new byte[] {1}));
+        await("all looked at", () -> node.numbers().contains(1));
+        node.network().push(List.of(idOf(2)), Topic.EVIDENCE, item(3), CONTENT); // goes out behind all copies
+
+        first.expect(FrameType.TRANSACTION);
+        assertThat(first.expectAny(FrameType.TRANSACTION, FrameType.EVIDENCE).type())
+                .isEqualTo(FrameType.EVIDENCE);
+    }
+
+    @Test
     void whatIsNotKeptIsSaidToBeMissing() throws Exception {
         request(first, item(7));
         assertThat(ids(first.expect(FrameType.MISSING))).containsExactly(item(7));
@@ -222,13 +240,15 @@ class GossipTest extends TransportTestBase {
     void anIdleLedgerDropsWhatItHasKept() throws Exception {
         TestNode idle = startWith(
                 5, transport(), runtime -> new NetworkContext(CHAIN, 1, key(5), id -> true, hurried(runtime)));
-        RawPeer peer = peerOf(idle, 6);
+        RawPeer earliest = peerOf(idle, 6);
         idle.network().publish(Topic.TRANSACTIONS, item(2), CONTENT);
-        announced(peer);
+        announced(earliest);
+        AtomicInteger lastPeer = new AtomicInteger(6);
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(700))
                 .atMost(Duration.ofSeconds(40))
                 .until(() -> {
+                    RawPeer peer = peerOf(idle, lastPeer.incrementAndGet()); // each gets an item once
                     request(peer, item(2)); // which ends the idleness, hence the long interval
                     return peer.expectAny(FrameType.TRANSACTION, FrameType.MISSING)
                                     .type()

@@ -35,6 +35,7 @@ public interface NetworkListener {
      * Whether an item that a peer has announced should be asked for. Not asked about items that this node has published
      * or pushed lately, and not again about one that is on its way or has just come. Asked again, though, about one that
      * came and was not published by the time that another peer announced it, since what came may not have been the item.
+     * Also asked when an item that this node has published or pushed arrives whole, since the listener may have dropped it.
      */
     boolean wants(Topic topic, Hash id);
 

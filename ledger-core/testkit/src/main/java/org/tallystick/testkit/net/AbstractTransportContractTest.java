@@ -264,6 +264,18 @@ public abstract class AbstractTransportContractTest {
         assertThat(node3.get(2).listener().gossip()).isEmpty();
     }
 
+    /** A mempool can drop a transaction, which its sender is then told to send again. */
+    @Test
+    void aPushedItemArrivesAlsoAtANodeThatHasPublishedItAndWantsItAgain() {
+        List<TestNode> node2 = mesh(2);
+        node2.get(1).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {7});
+        await("the published item", () -> node2.get(0).listener().gossip().size() == 1);
+
+        node2.get(0).network().push(List.of(node2.get(1).id()), Topic.TRANSACTIONS, item(1), new byte[] {7});
+
+        await("the pushed item", () -> node2.get(1).listener().gossip().size() == 1);
+    }
+
     @Test
     void aNodeOfAnotherChainNeverConnects() {
         TestNode node1 = start(1);
