@@ -278,7 +278,7 @@ public final class TransactionAdmission {
     }
 
     /** The nodes of an organisation are one source, so that it gains nothing by running many. */
-    private Object sourceOf(NodeId peer) {
+    public Object sourceOf(NodeId peer) {
         if (!payers.hasMembers()) {
             return peer;
         }

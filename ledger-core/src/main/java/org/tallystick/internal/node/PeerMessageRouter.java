@@ -155,7 +155,7 @@ final class PeerMessageRouter implements NetworkListener {
             }
             case ATTACHMENT -> attachments.accept(from, payload);
             case STATUS -> syncer.status(from, payload, evidence.forks()::compare);
-            case SYNC_REQUEST -> server.request(from, payload);
+            case SYNC_REQUEST -> server.request(from, admission.sourceOf(from), payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> syncer.response(from, payload));
         }
     }

@@ -67,11 +67,11 @@ public final class BlockServer {
         this.damaged = damaged;
     }
 
-    /** A peer asks. Called from I/O threads. */
-    public void request(NodeId peer, byte[] payload) {
+    /** A peer asks; {@code party} is equal for the nodes of one organisation. Called from I/O threads. */
+    public void request(NodeId peer, Object party, byte[] payload) {
         requests.add(peer, () -> {
             try {
-                answers.accept(peer, answer(SyncCodec.readRequest(payload)));
+                answers.accept(peer, answer(party, SyncCodec.readRequest(payload)));
             } catch (MalformedException e) {
                 penalties.accept(peer, e.getMessage());
             }
@@ -83,13 +83,13 @@ public final class BlockServer {
         requests.disconnected(peer);
     }
 
-    private byte[] answer(SyncCodec.Request request) {
+    private byte[] answer(Object party, SyncCodec.Request request) {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());
-            return SyncCodec.answer(
-                    orDamaged(() -> snapshots.offer(snapshot.id(), snapshot.sinceEpoch()), OptionalLong.empty(), none));
+            return SyncCodec.answer(orDamaged(
+                    () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch()), OptionalLong.empty(), none));
         } else if (request instanceof SyncCodec.StateMessage state) {
-            return SyncCodec.answer(snapshots.part(state.id(), state.root(), state.place()));
+            return SyncCodec.answer(snapshots.part(party, state.id(), state.root(), state.place()));
         }
         RequestMessage blocks = (RequestMessage) request;
         return SyncCodec.blocksAnswer(

@@ -3,9 +3,12 @@ package org.tallystick.internal.sync;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.tallystick.api.ProofRequest;
@@ -32,12 +35,14 @@ import org.tallystick.spi.storage.StorageException;
  * Serves the state after a recent block to nodes that join. A view of the store is taken only on request: at once on an
  * idle chain, and otherwise after the first block of each slot of {@value #SLOT_MS} ms of block time, so that all nodes
  * that are asked have the same one. At most {@value #MAX_VIEWS} are kept, each for a bounded time.
+ * A party, which is an organisation or else a peer, claims the one that it has asked for last. A claimed view gives way last.
  */
 public final class SnapshotServer {
     private static final long SLOT_MS = 10_000;
     private static final int MAX_VIEWS = 3;
     private static final long WANTED_NANOS = 60_000_000_000L;
     private static final long LONGEST_NANOS = 600_000_000_000L;
+    private static final long CLAIM_NANOS = 10_000_000_000L;
     private static final long IDLE_NANOS = 1_500_000_000L;
     /** Records of a part, in bytes; beyond, the place is split. */
     static final int BYTES_A_PART = 512 << 10;
@@ -56,11 +61,15 @@ public final class SnapshotServer {
         }
     }
 
+    /** The view that a party has asked for last, and when. */
+    private record Claim(Kept view, long at) {}
+
     private final NodeRuntime runtime;
     private final FinalChain chain;
     private final Executor thread;
     private final int bytesAPart;
     private final Deque<Kept> kept = new ArrayDeque<>(); // on the thread; newest first
+    private final Map<Object, Claim> claims = new HashMap<>(); // on the thread; by party
     private boolean tidies; // on the thread; whether it is planned
     private volatile long wantedUntil;
     private volatile long lastBlock;
@@ -97,14 +106,23 @@ public final class SnapshotServer {
         kept.addFirst(added);
         tidy(added.taken);
         if (kept.size() > MAX_VIEWS) {
-            Kept least = kept.getLast();
-            for (Kept other : kept) {
-                least = other != added && other.used - least.used < 0 ? other : least;
-            }
+            Kept least = kept.stream()
+                    .filter(other -> other != added)
+                    .min(Comparator.comparing(this::isClaimed).thenComparingLong(other -> other.used - added.taken))
+                    .orElseThrow();
             kept.remove(least);
             least.view.close();
         }
         tidyLater();
+    }
+
+    private boolean isClaimed(Kept view) {
+        return claims.values().stream().anyMatch(claim -> claim.view() == view);
+    }
+
+    private void use(Kept view, Object party, long now) {
+        view.used = now;
+        claims.put(party, new Claim(view, now));
     }
 
     /** A view keeps deleted data in the store, so it is also closed when requests end. */
@@ -124,6 +142,7 @@ public final class SnapshotServer {
 
     /** Closes views that are unused, or in use for too long. */
     private void tidy(long now) {
+        claims.values().removeIf(claim -> now - claim.at() >= CLAIM_NANOS);
         for (Iterator<Kept> all = kept.iterator(); all.hasNext(); ) {
             Kept candidate = all.next();
             if (now - candidate.used >= WANTED_NANOS || now - candidate.taken >= LONGEST_NANOS) {
@@ -134,7 +153,7 @@ public final class SnapshotServer {
     }
 
     /** The newest snapshot there is; on the thread. */
-    OfferMessage offer(long id, long sinceEpoch) {
+    OfferMessage offer(Object party, long id, long sinceEpoch) {
         long now = runtime.nanoTime();
         wantedUntil = now + WANTED_NANOS;
         tidy(now);
@@ -147,7 +166,7 @@ public final class SnapshotServer {
             return OfferMessage.none(id);
         }
         Kept offered = kept.getFirst();
-        offered.used = now;
+        use(offered, party, now);
         ProofRequest request = ProofRequest.block(offered.view.head().height()).since(sinceEpoch);
         ProofResult proof = ProofMaker.make(offered.view, ContractSet.NONE, request);
         Optional<Bytes> history = ProofMaker.historyBelow(offered.view);
@@ -159,10 +178,10 @@ public final class SnapshotServer {
     }
 
     /** The part of a snapshot at a place of the trie; on the thread. */
-    PartMessage part(long id, Hash root, TriePrefix place) {
+    PartMessage part(Object party, long id, Hash root, TriePrefix place) {
         for (Kept snapshot : kept) {
             if (snapshot.view.head().header().stateRoot().equals(root)) {
-                snapshot.used = runtime.nanoTime();
+                use(snapshot, party, runtime.nanoTime());
                 try {
                     return part(id, snapshot.view, place);
                 } catch (StorageException e) {

@@ -80,8 +80,8 @@ class BlockServerTest {
 
     @Test
     void peerThatCatchesUpAndRepairsBesideItIsAnsweredBoth() {
-        server.request(PEER, SyncCodec.request(1, 1, 5));
-        server.request(PEER, SyncCodec.request(2, 3, 1, true));
+        server.request(PEER, PEER, SyncCodec.request(1, 1, 5));
+        server.request(PEER, PEER, SyncCodec.request(2, 3, 1, true));
         serve();
         assertThat(answered).containsExactly(1L, 2L);
     }
@@ -89,14 +89,14 @@ class BlockServerTest {
     @Test
     void whatAPeerAsksBeyondThatIsDroppedAndOthersAreServed() {
         for (long id = 1; id <= 100; id++) {
-            server.request(PEER, SyncCodec.request(id, 1, 5));
+            server.request(PEER, PEER, SyncCodec.request(id, 1, 5));
         }
-        server.request(OTHER, SyncCodec.request(101, 1, 5));
+        server.request(OTHER, OTHER, SyncCodec.request(101, 1, 5));
         assertThat(tasks).hasSize(3);
         serve();
         assertThat(answered).containsExactly(1L, 2L, 101L);
-        server.request(PEER, SyncCodec.request(102, 1, 5));
-        server.request(PEER, SyncCodec.request(103, 1, 5));
+        server.request(PEER, PEER, SyncCodec.request(102, 1, 5));
+        server.request(PEER, PEER, SyncCodec.request(103, 1, 5));
         serve();
         assertThat(answered).endsWith(102L, 103L);
     }
@@ -105,7 +105,7 @@ class BlockServerTest {
     void requestsWithoutEndDoNotKeepTheThreadBusy() {
         nanosAnAnswer = Duration.ofMillis(100).toNanos();
         for (long id = 1; id <= 200; id++) {
-            server.request(PEER, SyncCodec.request(id, 1, 5));
+            server.request(PEER, PEER, SyncCodec.request(id, 1, 5));
             serve();
         }
         assertThat(answered).hasSizeBetween(50, 70);

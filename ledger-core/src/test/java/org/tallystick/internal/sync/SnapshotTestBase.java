@@ -171,12 +171,12 @@ abstract class SnapshotTestBase {
 
         private SyncCodec.Response honest(Peer peer, SyncCodec.Request request) {
             return request instanceof SyncCodec.SnapshotMessage snapshot
-                    ? peer.server.offer(snapshot.id(), snapshot.sinceEpoch())
+                    ? peer.server.offer("joiner", snapshot.id(), snapshot.sinceEpoch())
                     : part(peer, (SyncCodec.StateMessage) request);
         }
 
         private PartMessage part(Peer peer, SyncCodec.StateMessage state) {
-            return peer.server.part(state.id(), state.root(), state.place());
+            return peer.server.part("joiner", state.id(), state.root(), state.place());
         }
 
         @Override
