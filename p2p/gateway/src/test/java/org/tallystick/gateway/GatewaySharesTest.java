@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
@@ -37,6 +39,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
@@ -90,12 +93,19 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     private String signed(AccountId sender, PrivateKey key, int lane, long sequence, Call<?> call) {
+        return signed(bodyOf(sender, lane, sequence, call), key);
+    }
+
+    private Transaction bodyOf(AccountId sender, int lane, long sequence, Call<?> call) {
         ContractCodec records = ledger.state().codec(call.getClass());
-        Transaction body = Transaction.builder(ledger.chainId(), sender)
+        return Transaction.builder(ledger.chainId(), sender)
                 .place(lane, sequence)
                 .validUntil(ledger.now().plusSeconds(600))
                 .call(records.id(), records.encode(call))
                 .build();
+    }
+
+    private static String signed(Transaction body, PrivateKey key) {
         Object signature = ValueJson.scalar(
                 TransactionCodec.sign(body, List.of(key)).witnesses().get(0));
         return JsonText.compact(
@@ -159,6 +169,36 @@ class GatewaySharesTest extends GatewayFixture {
         Socket again = from(HOSTILE, early);
         post("/v1/transactions", signed(Town.id(FAMILY), FAMILY, 0, 0, new Grants.Withdraw(1)));
         assertThat(status(again)).isEqualTo("200");
+    }
+
+    @Test
+    void ofManyCopiesOfATransactionWithOtherSignaturesOnlyOneIsFree() throws Exception {
+        gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client"); // a budget for ten copies
+        open();
+        List<PrivateKey> keys = IntStream.range(40, 56).mapToObj(Town::key).toList();
+        List<PublicKey> anyOf =
+                keys.stream().map(PrivateKey::publicKey).sorted().toList();
+        Call<?> change = new AccountsContract.ChangeKeys(new AccountsContract.Keys(anyOf, 1, List.of()));
+        ledger.account(FAMILY).call(change).join().resultOrThrow();
+        int lane = 9;
+        Transaction parked = bodyOf(Town.id(FAMILY), lane, 1, new Grants.Withdraw(1));
+        List<Socket> copies = new ArrayList<>();
+        for (PrivateKey key : keys) {
+            copies.add(from(HOSTILE, submission(signed(parked, key))));
+        }
+        eventually(() -> ledger.operations().metrics().pending() == 1);
+
+        post("/v1/transactions", signed(Town.id(FAMILY), keys.get(0), lane, 0, new Grants.Withdraw(1)));
+        for (Socket copy : copies) {
+            status(copy);
+        }
+
+        String cheap = "GET /v1/accounts/" + Town.id(FAMILY) + "/lanes/0 HTTP/1.1\nHost: HOST\n\n";
+        String status = "";
+        for (int attempt = 0; attempt < 5 && !status.equals("429"); attempt++) { // a little budget may be back
+            status = status(from(HOSTILE, cheap));
+        }
+        assertThat(status).isEqualTo("429");
     }
 
     @Test

@@ -53,6 +53,9 @@ public final class SubmitRoute {
      */
     private final Map<Hash, Waiter> waitersByLeaf = new ConcurrentHashMap<>();
 
+    /** One waiting request of each transaction. A sender can make any number of other signatures, and only this one may be free. */
+    private final Map<Hash, Waiter> firstWaitersById = new ConcurrentHashMap<>();
+
     /** @param headHeight of the last block when the request came; a receipt from up to there shows a replay */
     private record Waiter(RequestProgress progress, Transaction body, long headHeight) {}
 
@@ -134,7 +137,11 @@ public final class SubmitRoute {
         if (waitersByLeaf.putIfAbsent(leaf, waiter) != null) {
             return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
         }
-        progress.reply().whenComplete((reply, fault) -> waitersByLeaf.remove(leaf, waiter));
+        firstWaitersById.putIfAbsent(id, waiter);
+        progress.reply().whenComplete((reply, fault) -> {
+            waitersByLeaf.remove(leaf, waiter);
+            firstWaitersById.remove(id, waiter);
+        });
         progress.setTransaction(id);
         // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
         return ledger.relay(signed.transaction(), request.payer().nameAtNode())
@@ -154,7 +161,8 @@ public final class SubmitRoute {
             return indeterminate(id, unknown.reason());
         }
         Receipt receipt = result.receiptOrThrow();
-        waiter.progress().setMadeFinal(receipt.height() > waiter.headHeight());
+        boolean isFirst = waiter.equals(firstWaitersById.get(id));
+        waiter.progress().setMadeFinal(isFirst && receipt.height() > waiter.headHeight());
         return HttpAnswer.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
     }
 

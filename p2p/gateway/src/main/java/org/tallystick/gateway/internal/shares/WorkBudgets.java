@@ -34,6 +34,12 @@ public final class WorkBudgets {
      * neighbours; with much less, slow requests of ever new clients would never exhaust their group.
      */
     private static final double MAX_GROUP_CHARGE = 0.3;
+    /**
+     * The most that one organisation or network adds to its tier, in allowances: all that it is admitted with, and one slow request.
+     * Requests that wait are charged when they end, so a group can go far beyond that by ending many at once.
+     */
+    private static final double MAX_GROUP_IN_TIER = 1.5 + MAX_GROUP_CHARGE;
+
     /** The most usage of a client, in allowances; it is back at one after 35 s. */
     private static final double MAX_CLIENT_USAGE = 2;
 
@@ -87,9 +93,11 @@ public final class WorkBudgets {
 
         double clientUsage = usageOf(payer.tier(), payer.client(), now) + allowances;
         ofTier.put(payer.client(), new Usage(Math.min(clientUsage, MAX_CLIENT_USAGE), now));
+        double ofGroups = Math.min(allowances, MAX_GROUP_CHARGE);
+        double leftInTier = Math.max(0, MAX_GROUP_IN_TIER - usageOf(payer.tier(), payer.widestGroup(), now));
         for (String group : groupsAndTierOf(payer)) {
-            double groupUsage = usageOf(payer.tier(), group, now) + Math.min(allowances, MAX_GROUP_CHARGE);
-            ofTier.put(group, new Usage(groupUsage, now));
+            double added = group.equals(WHOLE_TIER) ? Math.min(ofGroups, leftInTier) : ofGroups;
+            ofTier.put(group, new Usage(usageOf(payer.tier(), group, now) + added, now));
         }
         shrinkToShare(payer.tier());
     }

@@ -101,6 +101,35 @@ class WorkBudgetsTest {
         assertThat(shareOfSlowLists(round -> member("delft", round % 250))).isLessThan(0.85);
     }
 
+    /** Each of a thousand connections waits for a parked transaction, and is charged only when it hangs up. */
+    private void hangUpAll(GatewayPayer client) {
+        for (int connection = 0; connection < 1_000; connection++) {
+            budgets.charge(client, 5.25);
+        }
+    }
+
+    @Test
+    void requestsOfOneNetworkThatAllEndAtOnceLockNoOtherNetworkOut() {
+        sustained(turn -> address("192.0.2." + turn % 50));
+
+        hangUpAll(address("192.0.2.1"));
+
+        assertThat(budgets.allows(address("198.51.100.1"))).isTrue();
+        assertThat(budgets.allows(address("192.0.2.1"))).isFalse();
+    }
+
+    @Test
+    void requestsOfOneOrganisationThatAllEndAtOnceLockNoOtherOut() {
+        sustained(turn -> member("delft", turn % 100));
+        for (int request = 0; request < 1_500; request++) {
+            budgets.charge(member("assen", 200), 1);
+        }
+
+        hangUpAll(member("delft", 1));
+
+        assertThat(budgets.allows(member("assen", 200))).isTrue();
+    }
+
     @Test
     void refusalsBeyondTheBudgetDoNotDriveUpTheGroups() {
         for (int i = 0; i < 100_000; i++) {
