@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class TimedExchange {
     private final HttpURLConnection connection;
+    private boolean isInRead; // guarded by this; meanwhile the steps leave the connection alone
     private volatile boolean readingBody;
     private volatile boolean abandoned;
 
@@ -66,15 +67,26 @@ public final class TimedExchange {
         }
     }
 
-    /** Closing would wait for a read of the body; that read ends the exchange itself when it returns. */
-    private void abandon() {
+    /** Between two reads of the body there is nothing to end, as the next one fails. */
+    private synchronized void abandon() {
         abandoned = true;
         try {
-            if (!readingBody) {
+            if (isInRead) {
+                breakOffRead();
+            } else if (!readingBody) {
                 connection.disconnect();
             }
         } catch (RuntimeException closedMeanwhile) {
             // The JDK's connection is not safe for two threads; the exchange has just closed it itself.
+        }
+    }
+
+    /** Closes the socket. {@code disconnect} would wait for the read, which trailers without end never let return. */
+    private void breakOffRead() {
+        try {
+            connection.getOutputStream();
+        } catch (IOException expected) {
+            // The JDK refuses output after input, and closes the socket for it.
         }
     }
 
@@ -90,14 +102,27 @@ public final class TimedExchange {
     public byte[] read(InputStream input, int maxBytes) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] buffer = new byte[8192];
-        for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
-            requireWanted();
+        for (int count = readPiece(input, buffer); count >= 0; count = readPiece(input, buffer)) {
             body.write(buffer, 0, count);
             if (body.size() > maxBytes) {
                 throw new IOException("more than " + maxBytes + " bytes");
             }
         }
         return body.toByteArray();
+    }
+
+    private int readPiece(InputStream input, byte[] buffer) throws IOException {
+        synchronized (this) {
+            requireWanted();
+            isInRead = true;
+        }
+        try {
+            return input.read(buffer);
+        } finally {
+            synchronized (this) {
+                isInRead = false;
+            }
+        }
     }
 
     /** Fails once the caller has stopped waiting. */
