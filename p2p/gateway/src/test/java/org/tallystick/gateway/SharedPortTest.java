@@ -1,0 +1,115 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.LedgerException;
+
+/** Which ledger a shared port chooses for a request that tries to mislead it, and what a tenant can take from another. */
+class SharedPortTest extends SharedPortFixture {
+    private static final URI SHARED = URI.create("https://ledgers.example");
+    private static final URI OWN = URI.create("https://assen.example");
+
+    private HttpPort portWithBothLedgers() {
+        HttpPort port = open(loopback().subdomains(SHARED));
+        start(HttpGateway.on(port, "delft").announce(), delft);
+        start(HttpGateway.on(port, "assen").announce().address(OWN), assen);
+        return port;
+    }
+
+    @Test
+    void noPathLeadsFromTheOriginOfOneLedgerToAnother() {
+        HttpPort port = portWithBothLedgers();
+        List<String> paths = List.of(
+                "/ledgers/delft/health/live",
+                "/../ledgers/delft/health/live",
+                "/%2e%2e/delft/health/live",
+                "//delft.ledgers.example/health/live",
+                "/ledgers/assen/../delft/health/live");
+
+        for (String host : List.of("assen.example", "ASSEN.example:443", "assen.ledgers.example")) {
+            assertThat(ask(port, "GET /health/live", "Host: " + host))
+                    .contains(assen.chainId().toHex());
+            assertThat(paths)
+                    .map(path -> outcome(ask(port, "GET " + path, "Host: " + host)))
+                    .containsOnly("404 NOT_FOUND");
+        }
+    }
+
+    @Test
+    void hostsThatOnlyResembleThatOfALedgerReachNone() {
+        HttpPort port = portWithBothLedgers();
+        List<String> hosts = List.of(
+                "assen.example.evil.example",
+                "x.assen.example",
+                "x.delft.ledgers.example",
+                "delft.ledgers.example:1",
+                "assen.example@evil.example",
+                "assen.example:443:443");
+
+        assertThat(hosts)
+                .map(host -> outcome(ask(port, "GET /health/live", "Host: " + host)))
+                .containsOnly("421 FOREIGN_HOST");
+        assertThat(outcome(ask(port, "GET /health/live", "Host: assen.example", "Host: delft.ledgers.example")))
+                .isEqualTo("400 MALFORMED");
+    }
+
+    @Test
+    void aTenantTakesNoHostOfThePortOrOfAnotherLedger() {
+        HttpPort port = portWithBothLedgers();
+
+        for (String host : List.of("ASSEN.example:8443/x", "gouda.ledgers.example", "delft.localhost", "localhost")) {
+            HttpGateway thief = HttpGateway.on(port, "gouda").address(URI.create("https://" + host));
+            assertThatThrownBy(() -> thief.start(delft)).as(host).isInstanceOf(LedgerException.class);
+        }
+    }
+
+    @Test
+    void aGatewayThatClosesTwiceTakesNothingFromItsSuccessor() {
+        HttpPort port = open(loopback());
+        HttpGateway former = start(HttpGateway.on(port, "town").announce().address(OWN), delft);
+        former.close();
+        start(HttpGateway.on(port, "town").announce().address(OWN), assen);
+
+        former.close();
+
+        assertThat(List.of(
+                        ask(port, "GET /ledgers/town/health/live"),
+                        ask(port, "GET /health/live", "Host: assen.example")))
+                .allMatch(answer -> answer.contains(assen.chainId().toHex()));
+    }
+
+    @Test
+    void theHostIsAskedOnlyWhereValidNamesAre() {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        HttpPort port = open(loopback().placement(name -> {
+            asked.add(name);
+            return Optional.empty();
+        }));
+
+        for (String name : List.of("..", "%2e%2e", "Delft", "a.b", "-a", "a".repeat(64), "", "gouda")) {
+            ask(port, "GET /ledgers/" + name + "/v1/status");
+        }
+
+        assertThat(asked).containsExactly("gouda");
+    }
+
+    @Test
+    void aTokenEndsWhenItsSourceFails() {
+        AtomicReference<String> token = new AtomicReference<>("a-token-of-the-operator");
+        HttpPort port = open(loopback().operatorToken(token::get));
+        String header = "Authorization: Bearer " + token.get();
+        assertThat(outcome(ask(port, "GET /metrics", header))).isEqualTo("200");
+
+        token.set(null);
+
+        await().until(() -> outcome(ask(port, "GET /metrics", header)).equals("401 NOT_OPERATOR"));
+    }
+}
