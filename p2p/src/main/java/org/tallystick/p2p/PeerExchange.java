@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.p2p.wire.Wire;
 
 /**
@@ -33,7 +35,7 @@ final class PeerExchange {
         learnFrom(newcomer);
         Wire.Address itsAddress = addressOf(newcomer);
         List<Wire.Address> others = new ArrayList<>();
-        for (PeerChannel peer : peers.all()) {
+        for (PeerChannel peer : validatorsFirst()) {
             if (peer == newcomer) {
                 continue;
             }
@@ -46,6 +48,14 @@ final class PeerExchange {
             }
         }
         send(newcomer, others);
+    }
+
+    /** Else the nodes of one member could fill the list that a new validator gets. */
+    private List<PeerChannel> validatorsFirst() {
+        Map<Boolean, List<PeerChannel>> byRank =
+                peers.all().stream().collect(Collectors.partitioningBy(PeerChannel::isEssential));
+        return Stream.concat(byRank.get(true).stream(), byRank.get(false).stream())
+                .toList();
     }
 
     void onDown(PeerChannel peer) {

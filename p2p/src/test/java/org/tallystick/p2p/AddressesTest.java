@@ -10,14 +10,20 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.net.TestNode;
 
@@ -170,5 +176,25 @@ class AddressesTest extends TransportTestBase {
         assertThat(rejections(node))
                 .hasSizeLessThanOrEqualTo(64)
                 .anyMatch(r -> r.code() == DisconnectReason.WRONG_VERSION);
+    }
+
+    @Test
+    void aNewPeerLearnsWhereTheValidatorsAreHoweverManyOthersAreConnected() throws Exception {
+        Set<NodeId> validators = ConcurrentHashMap.newKeySet();
+        Duration hour = Duration.ofHours(1);
+        TestNode node = start(1, timed(t -> t.withKeepAlive(hour, hour.plus(hour))), validators::contains);
+        Map<NodeId, Integer> claimedPorts = new HashMap<>();
+        for (int number = 10; number < 43; number++) {
+            peerOf(node, number, number);
+            claimedPorts.put(idOf(number), number);
+        }
+        NodeId last = List.copyOf(node.network().peers()).get(32).id();
+        validators.add(last);
+
+        RawPeer.Frame told = peerOf(node, 2).expect(FrameType.PEERS);
+
+        assertThat(Wire.Peers.parseFrom(told.body()).getAddressesList())
+                .extracting(Wire.Address::getPort)
+                .contains(claimedPorts.get(last));
     }
 }
