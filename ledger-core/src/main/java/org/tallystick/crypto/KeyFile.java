@@ -162,13 +162,11 @@ public final class KeyFile {
 
     private static byte[] read(Path file) {
         try {
-            Set<PosixFilePermission> others = OwnerOnlyFile.exposure(file);
-            if (others.stream().anyMatch(permission -> permission.name().startsWith("OTHERS_"))) {
+            if (OwnerOnlyFile.isOpenToEveryUser(file)) {
                 throw new KeyFileException(
-                        Kind.PERMISSIONS,
-                        "the key file " + file + " is accessible to every user (" + others
-                                + "); restrict it to its owner, for example with chmod 600");
+                        Kind.PERMISSIONS, "the key file " + file + " " + OwnerOnlyFile.OPEN_TO_EVERY_USER);
             }
+            Set<PosixFilePermission> others = OwnerOnlyFile.exposure(file);
             if (!others.isEmpty()) {
                 LOG.warn("the key file {} is accessible to its group {}; keep others out of that group", file, others);
             }

@@ -233,9 +233,9 @@ class RunATownIT {
             command(words);
         }
         Files.copy(home(organisation).resolve("card.json"), directory.resolve(organisation + ".json"));
-        Files.writeString(
+        OwnerOnlyFile.restrict(Files.writeString(
                 home(organisation).resolve("database-password"),
-                database.source().getPassword());
+                database.source().getPassword()));
         if (organisation.equals(TOWN) || organisation.equals("auditor")) {
             outside("openssl pkcs12 -export -in certificate.pem -inkey key.pem -passout file:" + organisation
                     + "/passphrase -out " + organisation + "/gateway.p12");

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 class WitnessesTest {
     private static final URI ADDRESS = URI.create("http://127.0.0.1:1/");
@@ -32,7 +33,7 @@ class WitnessesTest {
     void anEthereumWitnessIsCheckedAtOnceButDoesNotConnect() throws IOException {
         Path key = directory.resolve("key");
         assertThatIOException().isThrownBy(() -> Witnesses.ethereum("chain", List.of(ADDRESS), 1, key, 1, CLOCK));
-        Files.writeString(key, "1".repeat(64));
+        OwnerOnlyFile.restrict(Files.writeString(key, "1".repeat(64)));
 
         assertThat(Witnesses.ethereum("chain", List.of(ADDRESS), 1, key, 1, CLOCK)
                         .kind())

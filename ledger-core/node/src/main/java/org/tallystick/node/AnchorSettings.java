@@ -103,9 +103,7 @@ record AnchorSettings(NodeSettings settings) {
                 return service.witness(Witnesses.ethereum(
                         "ethereum-" + chain, nodes, chain, settings.path(Setting.ANCHOR_ETHEREUM_KEY), maxCost, clock));
             } catch (IOException e) {
-                throw settings.wrong(
-                        Setting.ANCHOR_ETHEREUM_KEY,
-                        settings.path(Setting.ANCHOR_ETHEREUM_KEY) + " must hold a key as 64 hexadecimal digits");
+                throw settings.wrong(Setting.ANCHOR_ETHEREUM_KEY, e.getMessage());
             }
         });
     }

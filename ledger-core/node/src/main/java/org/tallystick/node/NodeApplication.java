@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 
@@ -96,6 +98,19 @@ public interface NodeApplication {
 
         /** The file that an option names. A relative name starts in the node's directory. */
         Path path(String key);
+
+        /**
+         * The text of the file that an option names, as it is now, without surrounding white space. For a password or a token.
+         *
+         * @throws SettingException unless it is a regular file of at most 64 KiB that is not open to every user
+         */
+        default String secret(String key) {
+            try {
+                return OwnerOnlyFile.readSecretText(path(key)).strip();
+            } catch (IOException e) {
+                throw wrong(key, "its file " + e.getMessage());
+            }
+        }
 
         /** Makes, and does not throw, the exception for a value that cannot be used. Its message names the setting. */
         SettingException wrong(String key, String why);

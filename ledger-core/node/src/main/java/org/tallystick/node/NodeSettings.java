@@ -29,6 +29,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -202,19 +203,16 @@ public final class NodeSettings implements AutoCloseable {
         return path(Setting.DIRECTORY).resolve(name);
     }
 
-    /** The first line of the file that a setting names, as it is now. */
+    /** The first line of the file that a setting names, as it is now. A file that is open to every user is refused. */
     public char[] secret(Setting setting) {
-        if (Files.exists(path(setting)) && !Files.isRegularFile(path(setting))) {
-            throw wrong(setting, path(setting) + " must be a regular file, not a pipe or device: it is read often");
-        }
         try {
-            return Files.readString(path(setting))
+            return OwnerOnlyFile.readSecretText(path(setting))
                     .lines()
                     .findFirst()
                     .orElse("")
                     .toCharArray();
         } catch (IOException e) {
-            throw wrong(setting, path(setting) + " cannot be read");
+            throw wrong(setting, path(setting) + " " + e.getMessage());
         }
     }
 

@@ -22,6 +22,7 @@ import org.tallystick.anchor.MadeUpAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 class AnchorSettingsTest {
     @TempDir
@@ -33,8 +34,8 @@ class AnchorSettingsTest {
                 new MadeUpAuthority("Stamps", "seed", InstantSource.fixed(Instant.EPOCH), Duration.ofDays(1))) {
             Files.writeString(directory.resolve("authorities.pem"), authority.rootPem());
         }
-        Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32));
-        Files.writeString(directory.resolve("letter.txt"), "dear");
+        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
+        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("letter.txt"), "dear"));
     }
 
     private static AnchorSettings settings(Map<Setting, String> changes) {

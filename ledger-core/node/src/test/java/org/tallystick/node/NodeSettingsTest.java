@@ -7,21 +7,26 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.PublicKey;
 
 class NodeSettingsTest {
@@ -109,13 +114,35 @@ class NodeSettingsTest {
         NodeSettings settings = with(Map.of());
         assertNames(Setting.PASSPHRASE_FILE, "cannot be read", () -> settings.secret(Setting.PASSPHRASE_FILE));
 
-        Files.writeString(settings.path(Setting.PASSPHRASE_FILE), " with spaces \r\nsecond line");
+        OwnerOnlyFile.restrict(
+                Files.writeString(settings.path(Setting.PASSPHRASE_FILE), " with spaces \r\nsecond line"));
 
         assertThat(new String(settings.secret(Setting.PASSPHRASE_FILE))).isEqualTo(" with spaces ");
         assertNames(
                 Setting.PASSPHRASE_FILE,
                 "must be a regular file",
                 () -> with(Setting.PASSPHRASE_FILE, ".").secret(Setting.PASSPHRASE_FILE));
+        Files.write(settings.path(Setting.PASSPHRASE_FILE), new byte[] {'a', -1});
+        assertNames(Setting.PASSPHRASE_FILE, "UTF-8", () -> settings.secret(Setting.PASSPHRASE_FILE));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PASSPHRASE_FILE", "DATABASE_PASSWORD_FILE", "GATEWAY_PASSWORD_FILE", "GATEWAY_TOKEN_FILE"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
+    void aSecretMayBeMountedForAGroupButNotForEveryUser(Setting setting) throws IOException {
+        Path file = Files.writeString(directory.resolve("..data"), "secret");
+        NodeSettings settings = with(
+                setting,
+                Files.createSymbolicLink(directory.resolve("link"), file).toString());
+
+        for (String mode : List.of("r--------", "r--r-----")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+            assertThat(new String(settings.secret(setting))).isEqualTo("secret");
+        }
+        for (String mode : List.of("r--r--r--", "rw-----w-")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+            assertNames(setting, "chmod 600", () -> settings.secret(setting));
+        }
     }
 
     @ParameterizedTest

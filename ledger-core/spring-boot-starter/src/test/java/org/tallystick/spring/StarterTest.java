@@ -43,6 +43,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.Setting;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -132,7 +133,7 @@ class StarterTest {
     @Test
     void aHostThatNamesAWitnessGetsTheAnchorServiceWithItsContractAndMeters() throws IOException {
         MeterRegistry registry = new SimpleMeterRegistry();
-        Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32));
+        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
         host().withBean(MeterRegistry.class, () -> registry)
                 .withPropertyValues(
                         "tallystick.anchor.ethereum[0]=http://127.0.0.1:1", "tallystick.anchor.ethereum-chain=5")

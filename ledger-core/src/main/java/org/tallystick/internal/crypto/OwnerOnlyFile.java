@@ -2,10 +2,16 @@ package org.tallystick.internal.crypto;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -19,6 +25,11 @@ import org.tallystick.internal.files.DurableFile;
 
 /** Files and directories that only their owner may read or write, where the file system knows such a thing (POSIX). */
 public final class OwnerOnlyFile {
+    /** The fault and its remedy, to follow the name of a file that {@link #isOpenToEveryUser}. */
+    public static final String OPEN_TO_EVERY_USER =
+            "is accessible to every user; restrict it with chmod 600, or mount it with mode 0440";
+
+    private static final int MAX_SECRET_BYTES = 64 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(OwnerOnlyFile.class);
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -92,6 +103,62 @@ public final class OwnerOnlyFile {
             byte[] content = in.readNBytes(most + 1);
             return content.length > most ? Optional.empty() : Optional.of(content);
         }
+    }
+
+    /**
+     * Reads a password, a token or a key from a file that an operator has provided. The file must be regular, since a pipe would
+     * block, and not {@linkplain #isOpenToEveryUser open to every user}. Links are followed.
+     *
+     * @return at most 64 KiB, which the caller may overwrite
+     * @throws IOException with a message that continues "the file", and has neither its name nor its content
+     */
+    public static byte[] readSecret(Path file) throws IOException {
+        String fault;
+        try {
+            if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+                fault = "must be a regular file, not a pipe, device or directory";
+            } else if (isOpenToEveryUser(file)) {
+                fault = OPEN_TO_EVERY_USER;
+            } else {
+                Optional<byte[]> content = read(file, MAX_SECRET_BYTES);
+                if (content.isPresent()) {
+                    return content.get();
+                }
+                fault = "has more than " + MAX_SECRET_BYTES + " bytes";
+            }
+        } catch (NoSuchFileException e) {
+            fault = "cannot be read: it does not exist";
+        } catch (AccessDeniedException e) {
+            fault = "cannot be read by the user " + System.getProperty("user.name");
+        } catch (IOException e) {
+            fault = "cannot be read"; // no cause: it names the file, and the secret itself may stand there by mistake
+        }
+        throw refusal(fault);
+    }
+
+    /** As {@link #readSecret}, for UTF-8. Other bytes are refused, since replacing them would weaken a random passphrase. */
+    public static String readSecretText(Path file) throws IOException {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(readSecret(file)))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw refusal("is not text in UTF-8");
+        }
+    }
+
+    /** Not a plain {@link IOException}, which the program takes for a failing disk. */
+    private static IOException refusal(String fault) {
+        return new FileSystemException(null, null, fault);
+    }
+
+    /**
+     * Whether users outside the file's group have any permission. The group may have access: Kubernetes and Vault Agent hand
+     * secrets over that way, and the access list of a credential of systemd shows as such.
+     */
+    public static boolean isOpenToEveryUser(Path file) throws IOException {
+        return exposure(file).stream().anyMatch(permission -> permission.name().startsWith("OTHERS_"));
     }
 
     /** What the file system lets others than the owner do with a file; empty where it does not know. */

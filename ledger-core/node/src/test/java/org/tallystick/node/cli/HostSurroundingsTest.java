@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -38,6 +39,7 @@ class HostSurroundingsTest extends Terminal {
     @BeforeEach
     void open() throws IOException {
         tokenFile = Files.writeString(directory.resolve("token"), FIRST_TOKEN);
+        OwnerOnlyFile.restrict(tokenFile);
         settings = new NodeSettings(
                 "",
                 Map.of(

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,11 @@ class MistakesIT extends Terminal {
         fails("restore whole", Exit.IN_USE, "move it away");
         stop("a");
 
-        fails("run", Exit.KEYS, "wrong passphrase", "PASSPHRASE_FILE", "card.json");
+        Path guess = Files.writeString(directory.resolve("a/guess"), "a guess");
+        Files.setPosixFilePermissions(guess, PosixFilePermissions.fromString("rw-r--r--"));
+        fails("run", Exit.USAGE, "chmod 600", "PASSPHRASE_FILE", "guess");
+        Files.setPosixFilePermissions(guess, PosixFilePermissions.fromString("rw-------"));
+        fails("run", Exit.KEYS, "wrong passphrase", "PASSPHRASE_FILE", "guess");
         fails("run", Exit.USAGE, "change the setting peers: expected HOST:PORT", "PEERS", "somewhere");
         fails("run", Exit.USAGE, "gateway.key-store", "GATEWAY_LISTEN", "0.0.0.0:8443");
         ok("a", "found other a/card.json --out other.json");

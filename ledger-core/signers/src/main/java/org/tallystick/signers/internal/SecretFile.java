@@ -1,8 +1,6 @@
 package org.tallystick.signers.internal;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -21,33 +19,21 @@ final class SecretFile {
      * @param attribute of the address that names the file
      */
     static byte[] firstLine(Path file, String attribute) {
-        if (!Files.isRegularFile(file)) {
-            throw new DeviceException(attribute + " names no regular file");
-        }
-        try (InputStream input = Files.newInputStream(file)) {
-            requireClosedToOthers(file, attribute);
-            byte[] content = input.readNBytes(MAX_BYTES);
-            int end = 0;
-            while (end < content.length && content[end] != '\n' && content[end] != '\r') {
-                end++;
-            }
-            byte[] line = Arrays.copyOf(content, end);
-            Arrays.fill(content, (byte) 0);
-            if (end == 0 || end == MAX_BYTES) {
-                throw new DeviceException("the first line of the file of " + attribute + " is empty or too long");
-            }
-            return line;
+        byte[] content;
+        try {
+            content = OwnerOnlyFile.readSecret(file);
         } catch (IOException e) {
-            throw new DeviceException("the file of " + attribute + " cannot be read", e);
+            throw new DeviceException("the file of " + attribute + " " + e.getMessage());
         }
-    }
-
-    /** Its group may read it, as Vault Agent and Kubernetes arrange. */
-    private static void requireClosedToOthers(Path file, String attribute) throws IOException {
-        if (OwnerOnlyFile.exposure(file).stream()
-                .anyMatch(permission -> permission.name().startsWith("OTHERS_"))) {
-            throw new DeviceException("the file of " + attribute
-                    + " is accessible to every user; restrict it to its owner, for example with chmod 600");
+        int end = 0;
+        while (end < content.length && content[end] != '\n' && content[end] != '\r') {
+            end++;
         }
+        byte[] line = Arrays.copyOf(content, end);
+        Arrays.fill(content, (byte) 0);
+        if (end == 0 || end >= MAX_BYTES) {
+            throw new DeviceException("the first line of the file of " + attribute + " is empty or too long");
+        }
+        return line;
     }
 }

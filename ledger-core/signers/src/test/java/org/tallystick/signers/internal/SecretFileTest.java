@@ -46,7 +46,8 @@ class SecretFileTest {
     void aSecretInPlaceOfTheNameIsNotRepeated() {
         for (Path noFile : List.of(directory.resolve("9876"), directory)) {
             assertThatThrownBy(() -> SecretFile.firstLine(noFile, "pin-source"))
-                    .hasMessage("pin-source names no regular file")
+                    .hasMessageStartingWith("the file of pin-source ")
+                    .hasMessageNotContaining(noFile.toString())
                     .hasNoCause();
         }
     }

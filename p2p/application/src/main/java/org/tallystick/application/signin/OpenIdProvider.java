@@ -78,7 +78,7 @@ public final class OpenIdProvider implements IdentityProvider {
          * Authenticates the client by {@code private_key_jwt} with PS256.
          *
          * @param pem an RSA key of at least 2048 bits, as {@code openssl genpkey} writes it; it is read now, and for each sign-in
-         * @throws UncheckedIOException when the file cannot be read
+         * @throws UncheckedIOException when the file cannot be read, or is open to every user
          */
         public Builder clientKey(Path pem) {
             client = Optional.of(ClientCredentials.inFile(pem, text -> ClientCredentials.ofKey(clientId, text)));
@@ -94,7 +94,7 @@ public final class OpenIdProvider implements IdentityProvider {
         /**
          * As {@link #clientSecret}, with the text of a file. It is read now, and for each sign-in.
          *
-         * @throws UncheckedIOException when the file cannot be read
+         * @throws UncheckedIOException when the file cannot be read, or is open to every user
          */
         public Builder clientSecretFile(Path file) {
             client = Optional.of(ClientCredentials.inFile(file, text -> credentialsOf(text.strip())));

@@ -1,15 +1,10 @@
 package org.tallystick.examples.municipality.books;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.node.SettingException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,7 +37,7 @@ final class HttpFinanceLink implements FinanceLink {
     private static final List<Integer> UNKNOWN = List.of(404, 405, 501);
 
     private final URI base;
-    private final Optional<Path> secretFile;
+    private final Optional<Supplier<String>> secretSource;
     private final Duration timeout;
     private final HttpClient client;
 
@@ -49,12 +46,12 @@ final class HttpFinanceLink implements FinanceLink {
 
     /**
      * @param base ends with a slash
-     * @param secretFile is read for each request, so the secret can change while the node runs
+     * @param secretSource is asked for each request, so the secret can change while the node runs; throws {@link SettingException}
      * @param timeout for a whole request, with the body of its answer
      */
-    HttpFinanceLink(URI base, Optional<Path> secretFile, Optional<SSLContext> trust, Duration timeout) {
+    HttpFinanceLink(URI base, Optional<Supplier<String>> secretSource, Optional<SSLContext> trust, Duration timeout) {
         this.base = base;
-        this.secretFile = secretFile;
+        this.secretSource = secretSource;
         this.timeout = timeout;
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).followRedirects(HttpClient.Redirect.NEVER);
@@ -122,16 +119,16 @@ final class HttpFinanceLink implements FinanceLink {
 
     /** It is checked here, since the client's own complaint about a header quotes it. */
     private Optional<String> secret() throws LinkFault {
-        if (secretFile.isEmpty()) {
+        if (secretSource.isEmpty()) {
             return Optional.empty();
         }
-        try (InputStream content = Files.newInputStream(secretFile.get())) {
-            String secret = new String(content.readNBytes(2 * MAX_SECRET_BYTES), StandardCharsets.UTF_8).strip();
+        try {
+            String secret = secretSource.get().get();
             if (!secret.matches("[!-~]{16," + MAX_SECRET_BYTES + "}")) {
                 throw new LinkFault(Kind.NO_SECRET);
             }
             return Optional.of(secret);
-        } catch (IOException e) {
+        } catch (SettingException e) {
             throw new LinkFault(Kind.NO_SECRET);
         }
     }

@@ -12,7 +12,8 @@ public final class LinkFault extends Exception {
         UNREACHABLE("it cannot be reached, or has dropped the connection. Check that it runs"),
         TOO_SLOW("it does not answer in time. Check its load"),
         UNTRUSTED("TLS fails. Check its certificate, and application.books.certificate-file"),
-        NO_SECRET("application.books.secret-file cannot be read, or has no line of 16 to 4,096 visible characters"),
+        NO_SECRET("application.books.secret-file cannot be read, is open to every user, or has no line of 16 to"
+                + " 4,096 visible characters. Check it, and its mode, such as 600"),
         UNAUTHORISED("it does not accept the secret. Check application.books.secret-file"),
         REDIRECTED("it redirects, which is never followed. Put the final address into application.books.url"),
         ERROR_STATUS("it answers with an error. Read its log"),

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.node.NodeApplication.Option;
@@ -55,7 +56,8 @@ final class LinkSettings {
             throw values.wrong(SECRET_FILE, "an address on another machine needs a secret");
         }
         Optional<SSLContext> trust = file(values, CERTIFICATE_FILE).map(file -> trustIn(file, values));
-        return Optional.of(new HttpFinanceLink(address, file(values, SECRET_FILE), trust, TIMEOUT));
+        Optional<Supplier<String>> secret = file(values, SECRET_FILE).map(file -> () -> values.secret(SECRET_FILE));
+        return Optional.of(new HttpFinanceLink(address, secret, trust, TIMEOUT));
     }
 
     private static Optional<Path> file(Values values, String key) {

@@ -32,10 +32,12 @@ import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
+import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.Cast.CastMember;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.NodeSettings;
@@ -102,7 +104,7 @@ record Founding(Cast cast, LocalCluster cluster) {
         MadeUpNode.set(home, settings);
         GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
         if (!Files.exists(home.resolve("node.p12"))) {
-            Files.writeString(home.resolve("passphrase"), PASSPHRASE);
+            TownDisk.writeSecret(home.resolve("passphrase"), Bytes.utf8(PASSPHRASE));
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
         boolean hasAccount = servesPolls || member.id().equals(MadeUpTown.TOWN);

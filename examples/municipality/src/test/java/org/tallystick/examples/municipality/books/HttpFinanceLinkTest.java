@@ -13,8 +13,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +20,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
@@ -34,16 +31,13 @@ class HttpFinanceLinkTest {
     private static final String SECRET = "a-secret-of-enough-length";
     private static final String RECEIPT = "{\"key\":\"" + key(1) + "\"}";
 
-    @TempDir
-    Path directory;
-
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile HttpHandler script;
+    private String secret = SECRET;
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
-        Files.writeString(directory.resolve("secret"), SECRET + "\n");
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
@@ -65,7 +59,7 @@ class HttpFinanceLinkTest {
 
     private HttpFinanceLink link(Duration timeout) {
         URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/books/");
-        return new HttpFinanceLink(base, Optional.of(directory.resolve("secret")), Optional.empty(), timeout);
+        return new HttpFinanceLink(base, Optional.of(() -> secret), Optional.empty(), timeout);
     }
 
     private Optional<String> deliver() throws LinkFault {
@@ -144,14 +138,12 @@ class HttpFinanceLinkTest {
     }
 
     @Test
-    void theSecretIsNeverQuoted() throws IOException, LinkFault {
+    void theSecretIsNeverQuoted() throws LinkFault {
         answerPosts(422, RECEIPT.replace("}", ",\"reason\":\"you sent " + SECRET + "\"}"));
         assertThat(deliver()).contains("");
-        Files.writeString(directory.resolve("secret"), SECRET + "\r\nInjected: header");
+        secret = SECRET + "\r\nInjected: header";
         assertFault(Kind.NO_SECRET, this::deliver);
         assertThatThrownBy(this::deliver).hasMessageNotContaining(SECRET);
-        Files.delete(directory.resolve("secret"));
-        assertFault(Kind.NO_SECRET, this::deliver);
     }
 
     @Test

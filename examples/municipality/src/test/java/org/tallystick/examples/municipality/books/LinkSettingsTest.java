@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -31,6 +32,8 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +70,20 @@ class LinkSettingsTest implements Values {
         assertThat(LinkSettings.read(this)).isEmpty();
         given.put("books.folder", "absent");
         assertThat(LinkSettings.read(this)).containsInstanceOf(FolderFinanceLink.class);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
+    void aSecretIsNotSentWhileItsFileIsAbsentOrOpenToEveryUser() throws Exception {
+        given.putAll(Map.of("books.url", "http://127.0.0.1:1", "books.secret-file", "secret"));
+        FinanceLink link = LinkSettings.read(this).orElseThrow();
+        assertFault(LinkFault.Kind.NO_SECRET, link::reports);
+
+        Path file = Files.writeString(directory.resolve("secret"), "sixteen-characters\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        assertFault(LinkFault.Kind.NO_SECRET, link::reports);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+        assertFault(LinkFault.Kind.UNREACHABLE, link::reports);
     }
 
     @Test

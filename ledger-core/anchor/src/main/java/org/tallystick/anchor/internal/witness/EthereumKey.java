@@ -47,9 +47,14 @@ public final class EthereumKey {
                 new FixedPointCombMultiplier().multiply(CURVE.getG(), secret).normalize();
     }
 
-    /** Reads a file of 64 hexadecimal digits. No message repeats its content. */
+    /** Reads a file of 64 hexadecimal digits that is not open to every user. No message repeats its content. */
     public static EthereumKey read(Path file) throws IOException {
-        byte[] content = OwnerOnlyFile.read(file, 128).orElse(new byte[0]);
+        byte[] content;
+        try {
+            content = OwnerOnlyFile.readSecret(file);
+        } catch (IOException e) {
+            throw new IOException(file + " " + e.getMessage(), e);
+        }
         Matcher text = KEY_TEXT.matcher(new String(content, StandardCharsets.US_ASCII));
         BigInteger secret = text.matches() ? new BigInteger(text.group(1), 16) : BigInteger.ZERO;
         if (secret.signum() == 0 || secret.compareTo(CURVE.getN()) >= 0) {

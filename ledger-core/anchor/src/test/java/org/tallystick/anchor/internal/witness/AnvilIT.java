@@ -24,6 +24,7 @@ import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
 import org.tallystick.anchor.internal.witness.EthereumNode.Tag;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -44,6 +45,7 @@ class AnvilIT {
     @BeforeEach
     void start() throws IOException {
         Path keyFile = Files.writeString(directory.resolve("key"), "0".repeat(63) + "1\n");
+        OwnerOnlyFile.restrict(keyFile);
         anvil = new Anvil(directory);
         address = anvil.address;
         anvil.fund(KEY.address());

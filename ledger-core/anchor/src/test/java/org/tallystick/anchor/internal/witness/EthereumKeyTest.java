@@ -7,10 +7,14 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 
 class EthereumKeyTest {
@@ -27,6 +31,7 @@ class EthereumKeyTest {
     @ValueSource(strings = {"", "0x"})
     void readsAKeyAndKnowsItsAddress(String prefix) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), prefix + "0".repeat(63) + "1\r\n");
+        OwnerOnlyFile.restrict(file);
 
         assertThat(EthereumKey.read(file).address().toHex()).isEqualTo("7e5f4552091a69125d5dfcb7b8c2659029395bdf");
     }
@@ -35,11 +40,21 @@ class EthereumKeyTest {
     @ValueSource(strings = {"00", "ff", "zz", "abc", "a", "abcdef"})
     void refusesWhatIsNoKeyWithoutRepeatingIt(String part) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), part.repeat(32));
+        OwnerOnlyFile.restrict(file);
 
         assertThatIOException()
                 .isThrownBy(() -> EthereumKey.read(file))
                 .withMessageContaining("64 hexadecimal digits")
                 .withMessageNotContaining(part.repeat(32));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
+    void refusesAKeyThatIsOpenToEveryUser() throws IOException {
+        Path file = Files.writeString(directory.resolve("key"), "11".repeat(32));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        assertThatIOException().isThrownBy(() -> EthereumKey.read(file)).withMessageContaining("chmod 600");
     }
 
     /** AnvilIT has a real node check many more, among them short values of r and s. */

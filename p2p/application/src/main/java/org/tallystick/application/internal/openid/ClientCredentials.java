@@ -14,8 +14,6 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -29,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 /** How the application proves to the provider that it is the registered client. Thread-safe. */
 public abstract sealed class ClientCredentials {
@@ -73,21 +72,14 @@ public abstract sealed class ClientCredentials {
      * Those that a file gives whenever they are used, so that a renewal needs no restart. While it gives none, the last ones count.
      *
      * @param parser throws {@link IllegalArgumentException} for a text that it cannot use
-     * @throws UncheckedIOException when the file cannot be read now
+     * @throws UncheckedIOException when the file cannot be read now, or is open to every user
      */
     public static ClientCredentials inFile(Path file, Function<String, ClientCredentials> parser) {
         try {
-            return new Renewable(file, parser, parser.apply(textOf(file)));
+            return new Renewable(file, parser, parser.apply(OwnerOnlyFile.readSecretText(file)));
         } catch (IOException e) {
-            throw new UncheckedIOException("the file " + file + " cannot be read", e);
+            throw new UncheckedIOException("the file " + file + " " + e.getMessage(), e);
         }
-    }
-
-    private static String textOf(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) { // a pipe would block
-            throw new IOException("it is no regular file");
-        }
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
     final ClientID id() {
@@ -119,7 +111,7 @@ public abstract sealed class ClientCredentials {
 
         private synchronized ClientCredentials present() {
             try {
-                last = parser.apply(textOf(file));
+                last = parser.apply(OwnerOnlyFile.readSecretText(file));
                 hasWarned = false;
             } catch (IOException | IllegalArgumentException e) {
                 if (!hasWarned) {

@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.signin.OpenIdProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 class ClientCredentialsTest {
     private static final URI ENDPOINT = URI.create("https://login.example.org/token");
@@ -62,6 +63,7 @@ class ClientCredentialsTest {
     @Test
     void aRenewedKeyNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("client.pem"), pem("RSA", 2048));
+        OwnerOnlyFile.restrict(file);
         OpenIdProvider provider =
                 OpenIdProvider.at(ENDPOINT, "town").clientKey(file).build();
         String renewed = pem("RSA", 2048);

@@ -38,6 +38,7 @@ import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.application.signin.IdentityProvider.Authenticated;
 import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
 import org.tallystick.application.signin.OpenIdProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 class RelyingPartyTest {
     private static final ECKey KEY = newKey("first");
@@ -126,9 +127,10 @@ class RelyingPartyTest {
 
     @Test
     void aRenewedSecretNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws IOException {
-        Path file = directory.resolve("secret");
+        Path file = Files.writeString(directory.resolve("secret"), "initial");
+        OwnerOnlyFile.restrict(file);
         IdentityProvider configured = OpenIdProvider.at(provider.issuer, CLIENT)
-                .clientSecretFile(Files.writeString(file, "initial"))
+                .clientSecretFile(file)
                 .build();
 
         for (String text : List.of("first\n", "second\n", "")) {

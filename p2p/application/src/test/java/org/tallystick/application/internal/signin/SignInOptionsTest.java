@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.SettingException;
 
@@ -59,7 +63,7 @@ class SignInOptionsTest {
     @BeforeEach
     void giveGoodValues() throws IOException {
         SignInOptions.ALL.forEach(option -> given.put(option.key(), option.preset()));
-        Files.writeString(directory.resolve("secret"), "very secret\n");
+        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("secret"), "very secret\n"));
         given.put("sign-in.provider", "https://login.example.org");
         given.put("sign-in.client-id", "town");
         given.put("sign-in.client-secret-file", "secret");
@@ -70,6 +74,13 @@ class SignInOptionsTest {
     @Test
     void readsAProviderWithoutAskingItAnything() {
         assertThat(options.signIn()).isNotNull();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
+    void aSecretThatIsOpenToEveryUserIsRefused() throws IOException {
+        Files.setPosixFilePermissions(directory.resolve("secret"), PosixFilePermissions.fromString("r--r--r--"));
+        assertThatThrownBy(options::signIn).hasMessageContainingAll("sign-in.client-secret-file: ", "chmod 600");
     }
 
     @Test
