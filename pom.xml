@@ -68,6 +68,8 @@
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it.
          Several JVMs run at once, so the serial collector wastes least. -->
     <test.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.tuning>
+    <!-- For those modules: with less inlining the optimising compiler is through much sooner. -->
+    <test.optimising>-XX:+UseSerialGC -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</test.optimising>
     <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
     <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->

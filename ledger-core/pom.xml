@@ -14,7 +14,7 @@
   <description>What an application imports: the domain, the extension points, and the node behind them.</description>
 
   <properties>
-    <test.tuning>-XX:+UseSerialGC</test.tuning>
+    <test.tuning>${test.optimising}</test.tuning>
     <test.processes>2</test.processes>
     <!-- gates.xml makes these checks while this module is being compiled. -->
     <spotless.check.skip>true</spotless.check.skip>

@@ -21,7 +21,7 @@
 
   <properties>
     <!-- With the optimising compiler, and in one JVM: a second one would compile the same code again. -->
-    <test.tuning>-XX:+UseSerialGC</test.tuning>
+    <test.tuning>${test.optimising}</test.tuning>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <consensus.directory>${project.basedir}/..</consensus.directory>
