@@ -19,6 +19,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
@@ -27,7 +28,7 @@ public final class OperationSender {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final int TIMEOUT_MILLIS = 70_000;
+    private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(70);
     private static final int MAX_ANSWER_BYTES = 4 << 20;
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(1);
@@ -41,21 +42,32 @@ public final class OperationSender {
     private final URI gateway;
     private final Clock clock;
     private final Function<Instant, ReaderStatement> signIn;
+    private final Duration patience;
     private ReaderStatement statement; // guarded by this
 
     /** With a function that signs a reader's statement until a time. */
     public OperationSender(URI gateway, Clock clock, Function<Instant, ReaderStatement> signIn) {
+        this(gateway, clock, signIn, PATIENCE);
+    }
+
+    /** With the time after which a request is not repeated. */
+    OperationSender(URI gateway, Clock clock, Function<Instant, ReaderStatement> signIn, Duration patience) {
         this.gateway = gateway;
         this.clock = clock;
         this.signIn = signIn;
+        this.patience = patience;
     }
 
-    /** Asks until there is a value, with pauses that grow and add up to three minutes. */
+    /** Asks until there is a value, with pauses that grow. No attempt begins after three minutes. */
     public static <T> T until(String what, Supplier<Optional<T>> attempt) {
+        return until(what, PATIENCE, attempt);
+    }
+
+    private static <T> T until(String what, Duration patience, Supplier<Optional<T>> attempt) {
         long pause = FIRST_PAUSE.toNanos();
-        for (long waited = 0;
-                waited < PATIENCE.toNanos() && !Thread.currentThread().isInterrupted();
-                waited += pause) {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < patience.toNanos()
+                && !Thread.currentThread().isInterrupted()) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
                 return value.get();
@@ -80,7 +92,7 @@ public final class OperationSender {
     }
 
     private String request(String path, Optional<Bytes> json) {
-        return until("an answer from " + path, () -> {
+        return until("an answer from " + path, patience, () -> {
             try {
                 return once(path, json);
             } catch (IOException away) {
@@ -92,19 +104,26 @@ public final class OperationSender {
     private Optional<String> once(String path, Optional<Bytes> json) throws IOException {
         URI target = URI.create(gateway.toString().replaceAll("/+$", "") + path);
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
-        http.setConnectTimeout(TIMEOUT_MILLIS);
-        http.setReadTimeout(TIMEOUT_MILLIS);
+        int limitMillis = (int) Math.min(LONGEST_ATTEMPT.toMillis(), patience.toMillis());
+        http.setConnectTimeout(limitMillis);
+        http.setReadTimeout(limitMillis);
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("authorization", "Bearer " + token());
+        TimedExchange timed = new TimedExchange(http);
+        return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json));
+    }
+
+    private static Optional<String> exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
+            throws IOException {
         if (json.isPresent()) {
             http.setRequestProperty("content-type", "application/json");
             http.setDoOutput(true);
             http.getOutputStream().write(json.get().toArray());
         }
-        int status = http.getResponseCode();
+        int status = timed.status();
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-            String text = in == null ? "" : new String(in.readNBytes(MAX_ANSWER_BYTES + 1), StandardCharsets.UTF_8);
+            String text = in == null ? "" : new String(timed.read(in, MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
             if (status != HttpURLConnection.HTTP_OK && !WORTH_REPEATING.contains(status)) {
                 throw faultOf(status, text);
             }

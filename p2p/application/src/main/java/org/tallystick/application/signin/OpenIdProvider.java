@@ -135,7 +135,10 @@ public final class OpenIdProvider implements IdentityProvider {
             return this;
         }
 
-        /** How long to wait for each answer of the provider, up to a minute; by default 5 seconds. */
+        /**
+         * How long the provider may be silent, up to a minute; by default 5 seconds. A whole answer may take twice as
+         * long.
+         */
         public Builder timeout(Duration value) {
             timeout = requireWithin(value, Duration.ofMillis(1), MAX_TIMEOUT, "the timeout");
             return this;

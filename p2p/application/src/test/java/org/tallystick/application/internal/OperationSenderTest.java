@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -15,6 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.internal.ScriptedGateway.Received;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
@@ -66,6 +71,23 @@ class OperationSenderTest {
 
         assertThatThrownBy(() -> sender.get("/v1/me")).hasMessage("the status 307 does not come from a gateway");
         assertThat(gateway.received).extracting(Received::path).containsExactly("/v1/me");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anAnswerWithoutEndUsesUpThePatience(DrippingServer.Part part) throws IOException {
+        try (DrippingServer server = new DrippingServer(part)) {
+            OperationSender impatient = new OperationSender(
+                    server.address(),
+                    Clock.systemUTC(),
+                    ScriptedGateway.signInAt(server.address()),
+                    Duration.ofMillis(200));
+
+            assertThatThrownBy(() -> impatient.get("/v1/me")).isInstanceOf(LedgerBusyException.class);
+
+            server.awaitNoClient();
+        }
     }
 
     @Test

@@ -9,11 +9,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.ReaderStatement;
@@ -47,9 +49,12 @@ final class ScriptedGateway implements AutoCloseable {
 
     OperationSender sender(Clock clock) {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+        return new OperationSender(address, clock, signInAt(address));
+    }
+
+    static Function<Instant, ReaderStatement> signInAt(URI address) {
         AccountId account = AccountCodec.idOf(KEY.publicKey());
-        return new OperationSender(
-                address, clock, until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY));
+        return until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY);
     }
 
     private void handle(HttpExchange exchange) throws IOException {

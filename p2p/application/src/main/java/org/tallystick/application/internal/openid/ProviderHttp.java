@@ -2,16 +2,13 @@ package org.tallystick.application.internal.openid;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.regex.Pattern;
 import org.tallystick.internal.http.TimedExchange;
 
@@ -29,11 +26,10 @@ public final class ProviderHttp {
     private static final int FIRST_SERVER_ERROR = 500;
 
     private final Duration timeout;
-    private final Clock clock;
 
-    ProviderHttp(Duration timeout, Clock clock) {
+    /** With the time for connecting and for each read. A whole exchange may take twice as long. */
+    ProviderHttp(Duration timeout) {
         this.timeout = timeout;
-        this.clock = clock;
     }
 
     /** Whether an address has TLS, or stays on this machine. */
@@ -59,16 +55,12 @@ public final class ProviderHttp {
         if (!isSecure(request.getURI())) {
             throw new IOException(request.getURI() + " has no TLS");
         }
-        Instant deadline = clock.instant().plus(timeout);
         HttpURLConnection connection = (HttpURLConnection) request.getURL().openConnection();
         TimedExchange timed = new TimedExchange(connection);
-        // Headers that drip never reach the deadline of the body.
-        return timed.run(
-                "tallystick-openid", timeout.multipliedBy(2), () -> exchange(request, connection, timed, deadline));
+        return timed.run("tallystick-openid", timeout.multipliedBy(2), () -> exchange(request, connection, timed));
     }
 
-    private HTTPResponse exchange(
-            HTTPRequest request, HttpURLConnection connection, TimedExchange timed, Instant deadline)
+    private HTTPResponse exchange(HTTPRequest request, HttpURLConnection connection, TimedExchange timed)
             throws IOException {
         try {
             write(request, connection);
@@ -80,7 +72,8 @@ public final class ProviderHttp {
             response.setHeader("Content-Type", connection.getContentType());
             try (InputStream body =
                     status < FIRST_CLIENT_ERROR ? connection.getInputStream() : connection.getErrorStream()) {
-                response.setBody(body == null ? "" : read(body, deadline));
+                response.setBody(
+                        body == null ? "" : new String(timed.read(body, MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
             }
             return response;
         } finally {
@@ -103,19 +96,5 @@ public final class ProviderHttp {
                 body.write(request.getBody().getBytes(StandardCharsets.UTF_8));
             }
         }
-    }
-
-    private String read(InputStream body, Instant deadline) throws IOException {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        byte[] piece = new byte[4096];
-        for (int count = body.read(piece); count >= 0; count = body.read(piece)) {
-            all.write(piece, 0, count);
-            if (all.size() > MAX_ANSWER_BYTES) {
-                throw new IOException("the answer has more than " + MAX_ANSWER_BYTES + " bytes");
-            } else if (clock.instant().isAfter(deadline)) {
-                throw new IOException("the answer takes longer than " + timeout);
-            }
-        }
-        return all.toString(StandardCharsets.UTF_8);
     }
 }

@@ -45,7 +45,7 @@ public final class RelyingParty implements IdentityProvider {
     /** @param clock the real time, which the provider has too */
     public RelyingParty(OpenIdSettings settings, Clock clock) {
         this.settings = settings;
-        this.http = new ProviderHttp(settings.timeout(), clock);
+        this.http = new ProviderHttp(settings.timeout());
         this.discovery = new ProviderDiscovery(settings.issuer(), http, clock);
         this.tokenCheck = new IdTokenCheck(settings, clock);
     }

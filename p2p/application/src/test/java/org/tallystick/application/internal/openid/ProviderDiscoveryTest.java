@@ -18,7 +18,7 @@ class ProviderDiscoveryTest {
     @BeforeEach
     void start() throws IOException {
         provider = new ScriptedProvider();
-        discovery = new ProviderDiscovery(provider.issuer, new ProviderHttp(Duration.ofMinutes(1), clock), clock);
+        discovery = new ProviderDiscovery(provider.issuer, new ProviderHttp(Duration.ofMinutes(1)), clock);
     }
 
     @AfterEach

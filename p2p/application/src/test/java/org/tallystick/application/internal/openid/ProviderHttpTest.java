@@ -4,22 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.application.internal.DrippingServer;
 
 class ProviderHttpTest {
-    private final ProviderHttp http = new ProviderHttp(Duration.ofMinutes(1), Clock.systemUTC());
+    private final ProviderHttp http = new ProviderHttp(Duration.ofMinutes(1));
     private ScriptedProvider provider;
     private URI keys;
 
@@ -37,15 +34,8 @@ class ProviderHttpTest {
     @Test
     void givesUpOnSilence() {
         provider.on("/keys", exchange -> {});
-        ProviderHttp impatient = new ProviderHttp(Duration.ofMillis(20), Clock.systemUTC());
+        ProviderHttp impatient = new ProviderHttp(Duration.ofMillis(20));
         assertThatIOException().isThrownBy(() -> impatient.get(keys)).isInstanceOf(SocketTimeoutException.class);
-    }
-
-    @Test
-    void givesUpOnAnAnswerThatTrickles() {
-        provider.answer("/keys", 200, " ".repeat(100_000));
-        ProviderHttp timed = new ProviderHttp(Duration.ofMinutes(1), new SteppingClock(Duration.ofSeconds(10)));
-        assertThatIOException().isThrownBy(() -> timed.get(keys)).withMessageContaining("takes longer");
     }
 
     @Test
@@ -66,29 +56,18 @@ class ProviderHttpTest {
         assertThat(provider.receivedAt("/elsewhere")).isEmpty();
     }
 
-    /** Sends the beginning of an answer, and then a byte now and then until the client hangs up. */
-    private static void drip(ServerSocket listener, String beginning) {
-        try (Socket client = listener.accept()) {
-            client.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
-            while (true) {
-                client.getOutputStream().write('a');
-                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            }
-        } catch (IOException hungUp) {
-            // The test waits for this.
-        }
-    }
-
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void headersThatDripDoNotHoldTheThread() throws IOException {
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            new Thread(() -> drip(listener, "HTTP/1.1 200 OK\r\nX-Drip: ")).start();
-            ProviderHttp impatient = new ProviderHttp(Duration.ofMillis(100), Clock.systemUTC());
+    void anAnswerWithoutEndHoldsNeitherTheCallerNorTheConnection(DrippingServer.Part part) throws IOException {
+        try (DrippingServer server = new DrippingServer(part)) {
+            ProviderHttp impatient = new ProviderHttp(Duration.ofMillis(100));
 
             assertThatIOException()
-                    .isThrownBy(() -> impatient.get(URI.create("http://127.0.0.1:" + listener.getLocalPort())))
+                    .isThrownBy(() -> impatient.get(server.address()))
                     .withMessageContaining("timed out");
+
+            server.awaitNoClient();
         }
     }
 }
