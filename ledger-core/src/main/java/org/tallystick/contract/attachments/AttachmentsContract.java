@@ -245,7 +245,13 @@ public final class AttachmentsContract extends AttachmentRecords {
 
         List<Custodian> named = inviteNodes(call, old, members, context);
         requireCustodyIsPossible(named, dataClass, context);
-        named.addAll(old.nodesLeftOutBy(call.nodes(), context.timestamp()));
+        List<Custodian> former = new ArrayList<>(old.nodesLeftOutBy(call.nodes(), context.timestamp()));
+        if (named.size() + former.size() > HolderRoll.MAX_HOLDERS) {
+            // Otherwise one controller could fill a class with idle keys, and no later one could name a node.
+            former.removeIf(
+                    node -> holders().consentOf(context, node, dataClass).isEmpty());
+        }
+        named.addAll(former);
         require(named.size() <= HolderRoll.MAX_HOLDERS, new OutOfBounds(HolderRoll.MAX_HOLDERS));
 
         Instant noOrderBefore = old.noOrderBefore();

@@ -116,8 +116,7 @@ record HolderRoll(
         List<Custodian> holders = new ArrayList<>();
         List<Custodian> invited = new ArrayList<>();
         for (Custodian named : stored.nodes()) {
-            Optional<Consent> consent = nodes.get(state, AccountCodec.idOf(named.node()))
-                    .flatMap(node -> node.consentFor(dataClass.organisation()));
+            Optional<Consent> consent = consentOf(state, named, dataClass);
             Optional<Instant> withdrawn = consent.flatMap(Consent::until);
             if (consent.isPresent()) {
                 holders.add(withdrawn.map(end -> endedBy(named, end)).orElse(named));
@@ -128,6 +127,12 @@ record HolderRoll(
             }
         }
         return new ClassRules(stored.days(), stored.callOffHours(), holders, invited, stored.grants());
+    }
+
+    /** The present or ended consent of a node to hold a class; empty if it has never given one. */
+    Optional<Consent> consentOf(StateReader state, Custodian named, DataClass dataClass) {
+        return nodes.get(state, AccountCodec.idOf(named.node()))
+                .flatMap(node -> node.consentFor(dataClass.organisation()));
     }
 
     Duties duties(StateReader state, AccountId node) {

@@ -129,6 +129,26 @@ class AttachmentsContractTest extends RegisterBench {
     }
 
     @Test
+    void nodesThatNeverConsentedDoNotFillAClassForGood() throws ContractRevert {
+        Hash held = register(NOTES);
+        for (int i = 3; i < HolderRoll.MAX_HOLDERS; i++) {
+            NodeId idle = node("idle" + i);
+            decide(new MembersContract.AdmitNode("town", idle));
+            bench.call(officer, new SetClass(NOTES, 365, 0, List.of(key("town"), idle.key())));
+            decide(new MembersContract.RemoveNode("town", idle));
+        }
+
+        decide(
+                new MembersContract.AdmitNode("town", node("successor")),
+                new SetClass(NOTES, 365, 0, List.of(key("successor"), key("archive"))));
+
+        assertThat(bench.query(new RulesOf(NOTES)).invited()).hasSize(2);
+        assertThat(receipt(erase(held)).missing())
+                .extracting(Custodian::organisation)
+                .containsExactlyInAnyOrder("town", "neighbour");
+    }
+
+    @Test
     void theCustodyOfARemovedNodeDoesNotCount() throws ContractRevert {
         decide(new MembersContract.RemoveNode("neighbour", node("neighbour")));
         assertReverts(NoCustody.class, () -> register(NOTES));
