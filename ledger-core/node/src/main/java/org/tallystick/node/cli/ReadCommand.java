@@ -15,6 +15,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine;
@@ -44,7 +45,7 @@ final class ReadCommand implements Remote {
                 node.ledger().attachments().read(commitment, signing.at(node).id(), purpose, key);
         List<String> names = attachment.parts().stream().map(Part::name).toList();
         if (!names.containsAll(saved.keySet())) {
-            throw Exit.USAGE.because("the attachment has the fields " + String.join(", ", names));
+            throw Exit.USAGE.because("the attachment has the fields " + SafeText.line(String.join(", ", names)));
         }
         List<String> lines = new ArrayList<>();
         Map<String, Object> values = new LinkedHashMap<>();
@@ -60,6 +61,7 @@ final class ReadCommand implements Remote {
                 lines.add(part.name() + ": " + JsonText.compact(values.get(part.name())));
             }
         }
+        lines.replaceAll(SafeText::line); // the depositor has chosen the names
         return Reply.ok(String.join("\n", lines))
                 .with("kind", attachment.entry().terms().kind())
                 .with("value", values);

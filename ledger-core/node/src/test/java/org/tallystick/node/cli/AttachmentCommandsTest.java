@@ -17,17 +17,21 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Personal;
+import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 import org.tallystick.node.NodeSettings;
@@ -110,7 +114,28 @@ class AttachmentCommandsTest {
             assertThat(run("read " + id + " --json --save scan=copy.pdf", Exit.OK))
                     .isEqualTo("{\"kind\":\"Bill\",\"value\":{\"child\":\"Saartje\",\"age\":null}}");
             assertThat(directory.resolve("copy.pdf")).hasContent("%PDF");
+
+            Hash forged = depositWithField(ledger, "child: \"Daan\"\nage");
+            assertThat(run("read " + forged, Exit.OK)).hasLineCount(1);
+            assertThat(run("read " + forged + " --save scan=other.pdf", Exit.USAGE))
+                    .hasLineCount(1);
         }
+    }
+
+    /** A depositor's own node commits to any names. */
+    private Hash depositWithField(Ledger ledger, String name) {
+        AccountClient sender = node.settings().client(ledger);
+        DepositDraft draft = new DepositDraft(
+                "Bill",
+                "benefits",
+                List.of(new Part(name, false, Blob.of(Bytes.utf8("7")))),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Hash.ZERO);
+        Attachment<Costs.Bill> bill = Attachment.of(new Costs.Bill("", Optional.empty(), Blob.of(Bytes.EMPTY)));
+        bill.deposited(ledger.attachments().deposit(sender.id(), draft).join().deposit());
+        return sender.call(new Costs.Claim(bill, List.of(), Amount.ZERO)).join().resultOrThrow();
     }
 
     private List<String> expand(String input, String... words) throws IOException {
