@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +21,6 @@ import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.proof.LightClient;
-import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,6 +52,18 @@ final class PollVoteCommand implements Local {
             description = "Has the code, and then a line for each question: numbers of options, such as 2 or 1,4,5; or"
                     + " none, for a blank vote. May be /dev/stdin.")
     private Path ballotFile;
+
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            description = "A later block to trust, so that keys of earlier epochs no longer count.")
+    private Path checkpoint;
+
+    @Option(
+            names = "--accept-recovery",
+            paramLabel = "ID",
+            description = "Follow the recovery with this id, which the present governors have confirmed.")
+    private List<Hash> recoveries = new ArrayList<>();
 
     @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
     private String poll;
@@ -108,9 +120,10 @@ final class PollVoteCommand implements Local {
 
     private LightClient lightClient() throws IOException {
         Genesis genesis = RelayVoter.genesis(gateways, chainId);
-        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
-                .orElseThrow(() -> Exit.USAGE.because("this program cannot read the certificates of that ledger"));
-        return LightClient.of(genesis, engine::finalityVerifier);
+        if (BuiltInEngines.named(genesis.engine()).isEmpty()) {
+            throw Exit.USAGE.because("this program cannot read the certificates of that ledger");
+        }
+        return CheckProofCommand.lightClient(genesis, Optional.ofNullable(checkpoint), recoveries);
     }
 
     private Reply show(RelayVoter voter, Overview overview, String code) throws IOException {

@@ -36,11 +36,16 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.proof.Checkpoint;
 
 /** The commands of the guide to polls, on a closed network whose one node has the trustees of three governors. */
 @Timeout(300)
@@ -97,6 +102,7 @@ class PollCommandsIT {
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
             assertThat(here(vote.replace(poll, "NoSuchPoll23456") + ballot("1", "1"), Exit.NOT_READY))
                     .contains("no ballot was sent", "no such poll");
+            aCheckpointWithdrawsTheSignersOfTheProof(vote + ballot("1", "1"), settings.genesis());
             String received = here(vote + ballot("none", "1,2"), Exit.OK);
             assertThat(here(vote + ballot(), Exit.OK)).endsWith(received);
             assertThat(here(vote + ballot("1", "1"), Exit.REJECTED)).contains("the first is final");
@@ -110,6 +116,18 @@ class PollCommandsIT {
             onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
             onlyAProofShowsThatThePollIsVoid(poll, settings.path(Setting.GENESIS));
         }
+    }
+
+    /** For this voter the relay's validator is a former one, which could prove a poll with an election key of its own. */
+    private void aCheckpointWithdrawsTheSignersOfTheProof(String vote, Genesis genesis) throws Exception {
+        NodeId nodeId = new NodeId(governors.get("leiden").publicKey());
+        Validator successor = new Validator("gouda", governors.get("gouda").publicKey(), nodeId);
+        LedgerConfig next = genesis.config().next(List.of(successor));
+        Checkpoint later = new Checkpoint(node.ledger().chainId(), 1, Hash.ZERO, next);
+        Files.write(directory.resolve("later.checkpoint"), later.toBytes().toArray());
+
+        assertThat(here(vote + " --checkpoint later.checkpoint", Exit.NOT_READY))
+                .contains("no ballot was sent");
     }
 
     private void onlyAProofShowsThatThePollIsVoid(String poll, Path genesis) {
