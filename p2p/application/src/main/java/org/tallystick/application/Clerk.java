@@ -37,6 +37,7 @@ public interface Clerk {
      * @param with calls in the same transaction: if one reverts, nothing is filed
      * @throws OperationRejectedException {@code AlreadyInUse} if another dossier has a value of a unique index; {@code Overtaken} if
      *     the edit's base is no longer current, which in a race is the contract's revert
+     * @throws RevertedException {@code AwaitsErasure} while the dossier's erasure can still be called off
      */
     <T extends Record> Version<T> file(Edit<T> edit, Call<?>... with);
 

@@ -211,7 +211,7 @@ public final class DossierContract extends RecordContract {
     /**
      * Files a version, and answers with its number.
      *
-     * @param base must be the current version
+     * @param base must be the current version; 0 if there is none, or it is erased or past its term
      * @param session random for each process of the service
      * @param seen if given, no other session may have filed after this change: the service has checked unique values up to it
      * @param entered the request for which the journal gets this version
@@ -290,6 +290,9 @@ public final class DossierContract extends RecordContract {
 
     /** Another version came first. */
     public record Overtaken() implements Reason {}
+
+    /** The dossier's erasure is ordered. It gets no version unless that is called off. */
+    public record AwaitsErasure() implements Reason {}
 
     /** The dossier stands on another shelf. */
     public record WrongShelf() implements Reason {}

@@ -18,6 +18,7 @@ final class DossierLabels {
             VersionFiled = Filed: {version}.
             DraftAdopted = From now on {version} counts.
             Overtaken = This has been changed in the meantime.
+            AwaitsErasure = This dossier is about to be erased.
             WrongShelf = This dossier is kept in another way.
             NoDraft = This draft does not exist, or no longer.
             IndexBehind = Another server has filed in the meantime. Try again.
@@ -51,6 +52,7 @@ final class DossierLabels {
             VersionFiled = Opgeborgen: {version}.
             DraftAdopted = Vanaf nu geldt {version}.
             Overtaken = Dit is intussen gewijzigd.
+            AwaitsErasure = Dit dossier wordt binnenkort gewist.
             WrongShelf = Dit dossier wordt op een andere manier bewaard.
             NoDraft = Dit concept bestaat niet, of niet meer.
             IndexBehind = Een andere server heeft intussen iets opgeborgen. Probeer het opnieuw.

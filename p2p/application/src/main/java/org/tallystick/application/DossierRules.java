@@ -9,6 +9,7 @@ import org.tallystick.application.DossierContract.AsListed;
 import org.tallystick.application.DossierContract.AsListedDraft;
 import org.tallystick.application.DossierContract.AsPrivateDraft;
 import org.tallystick.application.DossierContract.AsShared;
+import org.tallystick.application.DossierContract.AwaitsErasure;
 import org.tallystick.application.DossierContract.ChangesAfter;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.Discard;
@@ -59,7 +60,7 @@ record DossierRules(
         DossierId dossier = new DossierId(organisation, idOf(call.shelved(), context));
         DossierHead head = heads.get(context, dossier).orElse(new DossierHead(shelf, 0, 0));
         require(head.shelf() == shelf, new WrongShelf());
-        require(head.current() == call.base(), new Overtaken());
+        requireNext(context, dossier, head, call.base());
 
         VersionId id = new VersionId(dossier, head.filed() + 1);
         long position = countFiling(call, organisation, context);
@@ -69,7 +70,12 @@ record DossierRules(
                 context,
                 id,
                 new StoredVersion(
-                        deposit.commitment(), position, call.base(), context.timestamp(), verdict, Optional.empty()));
+                        deposit.commitment(),
+                        position,
+                        head.current(),
+                        context.timestamp(),
+                        verdict,
+                        Optional.empty()));
         heads.put(
                 context,
                 dossier,
@@ -79,6 +85,33 @@ record DossierRules(
         }
         context.emit(new VersionFiled(id, shelf.isGuarded()));
         return id.number();
+    }
+
+    /** A version that is filed while an erasure waits, or that revises an erased one, would outlive a complete receipt. */
+    private void requireNext(CallContext context, DossierId dossier, DossierHead head, int base) throws ContractRevert {
+        Optional<Registration> current = liveEntry(context, new VersionId(dossier, head.current()));
+        Optional<Registration> last =
+                head.filed() == head.current() ? current : liveEntry(context, new VersionId(dossier, head.filed()));
+        boolean isKept = current.map(DossierRules::endOfTerm)
+                .filter(context.timestamp()::isBefore)
+                .isPresent();
+        require(base == (isKept ? head.current() : 0), new Overtaken());
+        require(!awaitsErasure(current) && !awaitsErasure(last), new AwaitsErasure());
+    }
+
+    private static boolean awaitsErasure(Optional<Registration> entry) {
+        return entry.isPresent() && !entry.get().pendingOrders().isEmpty();
+    }
+
+    /** Empty if there is no such version, or it is erased. */
+    private Optional<Registration> liveEntry(StateReader state, VersionId id) throws ContractRevert {
+        Optional<StoredVersion> stored = versions.get(state, id);
+        return stored.isEmpty() ? Optional.empty() : liveEntry(state, stored.get());
+    }
+
+    private static Optional<Registration> liveEntry(StateReader state, StoredVersion stored) throws ContractRevert {
+        return state.query(new EntryOf(stored.commitment()))
+                .filter(entry -> entry.erasure().isEmpty());
     }
 
     /** The subject of a shared attachment does not name its dossier, so a table does. One attachment has one dossier. */
@@ -192,9 +225,7 @@ record DossierRules(
         if (stored.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Instant> keptUntil = state.query(new EntryOf(stored.get().commitment()))
-                .filter(entry -> entry.erasure().isEmpty())
-                .map(DossierRules::endOfTerm);
+        Optional<Instant> keptUntil = liveEntry(state, stored.get()).map(DossierRules::endOfTerm);
         return Optional.of(new VersionStatus(id, head.get(), stored.get(), keptUntil));
     }
 

@@ -174,6 +174,29 @@ class DossierContractTest {
     }
 
     @Test
+    void noVersionIsFiledWhileAnErasureWaits() throws ContractRevert {
+        bench.decide(
+                new AttachmentRecords.SetClass(Shelf.PRIVATE_GUARDED.dataClass(TOWN), 60, 72, bench.holders(TOWN)));
+        Adopt only = draft(0);
+        long order = bench.order(OFFICE, new AttachmentRecords.Erase(List.of(only.commitment())));
+
+        assertReverts("AwaitsErasure", () -> draft(0));
+        bench.order(OFFICE, new AttachmentRecords.CallOff(order));
+        draft(0);
+    }
+
+    @Test
+    void anErasedVersionIsNotRevisedButItsIdCanBeUsedAgain() throws ContractRevert {
+        Shelved first = unguarded();
+        bench.call(clerk, filing(first, 0));
+        bench.order(OFFICE, new AttachmentRecords.Erase(List.of(first.sheet().commitment())));
+
+        assertReverts("Overtaken", () -> bench.call(clerk, filing(unguarded(), 1)));
+        bench.call(clerk, filing(unguarded(), 0));
+        assertThat(current()).isEqualTo(2);
+    }
+
+    @Test
     void aSessionMustHaveSeenWhatOtherSessionsHaveFiled() throws ContractRevert {
         Function<Long, FileVersion> ofOther =
                 seen -> new FileVersion(guarded(), 0, ID, Optional.of(seen), Optional.empty());

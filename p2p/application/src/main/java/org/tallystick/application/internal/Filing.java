@@ -38,7 +38,7 @@ final class Filing {
     record Filer(Transactions transactions, Optional<IntentId> entered, boolean isOutsider) {}
 
     /** An edit that has been checked against its kind and its dossier. */
-    private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, int base, Map<String, String> uniqueTerms) {}
+    private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
 
     private final DossierStore store;
     private final TermLocks locks = new TermLocks();
@@ -90,7 +90,6 @@ final class Filing {
                 edit,
                 Catalogue.shelfOf(kind),
                 Catalogue.sheetOf(edit),
-                base,
                 store.searchable().terms().unique(kind, edit.value()));
     }
 
@@ -110,7 +109,7 @@ final class Filing {
                                         store.idOf(one.edit().id()),
                                         one.edit().file(),
                                         one.edit().receiver()),
-                        one.base(),
+                        one.edit().base(),
                         own,
                         seen,
                         filer.entered()))

@@ -3,6 +3,7 @@ package org.tallystick.application.internal;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.DossierId;
@@ -52,11 +53,22 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
         return false;
     }
 
-    private boolean runSteps(OrderContent order) {
+    boolean runSteps(OrderContent order) {
         List<Run> runs = ApprovalsContract.runsOf(order.summary().order(), order.steps());
         int next = order.summary().done() + order.summary().failed();
         List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_TURN));
-        ServiceLink.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
+        try {
+            ServiceLink.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
+        } catch (RevertedException e) {
+            if (isStuckAt(order.summary())) {
+                throw e;
+            }
+        }
         return true;
+    }
+
+    /** An order that was rejected, has expired or was run by another process since it was read is no fault. */
+    private boolean isStuckAt(Summary read) {
+        return read.state() == Standing.APPROVED && orders.summary(read.order()).equals(Optional.of(read));
     }
 }

@@ -13,6 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.HeadOf;
+import org.tallystick.application.DossierContract.WhileLast;
 import org.tallystick.application.KitOperations.CallPage;
 import org.tallystick.application.KitOperations.CallView;
 import org.tallystick.application.KitOperations.FailureView;
@@ -65,15 +67,22 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         int created = (int) adopted.stream().filter(VersionChange::isNew).count();
         Optional<Long> number = Optional.of(order.filed().statement().number())
                 .filter(unused -> order.summary().state() == Standing.DRAFT);
+        List<Note> notes = new ArrayList<>(showsPrivate ? notes(order) : notesWithoutPrivate(order));
+        if (isOvertaken(order)) {
+            notes.add(0, Note.warning("ErasureOvertaken"));
+        }
         return new OrderView(
-                order.summary(),
-                true,
-                number,
-                totals.totals(),
-                created,
-                adopted.size() - created,
-                fields,
-                showsPrivate ? notes(order) : notesWithoutPrivate(order));
+                order.summary(), true, number, totals.totals(), created, adopted.size() - created, fields, notes);
+    }
+
+    /** Whether a step that erases will revert, since one of its dossiers has got a version after the order was drafted. */
+    private boolean isOvertaken(OrderContent order) {
+        return !order.summary().state().hasEnded()
+                && order.calls(WhileLast.class).stream()
+                        .map(WhileLast::version)
+                        .anyMatch(last -> kit.query(new HeadOf(last.dossier()))
+                                .filter(head -> head.filed() != last.number())
+                                .isPresent());
     }
 
     /** Counting shows nobody's data, so it is not entered in the journal. */

@@ -9,6 +9,7 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
+import org.tallystick.examples.municipality.care.CareCases.KeptCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.model.Hash;
@@ -21,11 +22,15 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
 
     /** Hours that the insurer still owes, or has paid too many of, must be settled first. */
     Orders.Draft prepare(EraseCareCase erase, WriteRequest request) {
-        CareCase care = cases.get(erase.id()).now();
+        KeptCase kept = cases.get(erase.id());
+        CareCase care = kept.now();
         Billing billing = billed.of(care);
         Operation.require(!billing.isUnderWay(), "CareBeingBilled");
         boolean isSettled = care.log().open().isEmpty() && care.log().counted() == billing.quarters();
         Operation.require(isSettled || care.course().phase() == Phase.ON_PAPER, "CareNotSettled");
+        if (care.course().phase() == Phase.CLOSED) { // else the task files it away later, and overtakes the order
+            kept.save(care.in(Phase.DONE), request);
+        }
         List<Hash> ids = new ArrayList<>(List.of(erase.id()));
         care.course()
                 .departure()

@@ -68,6 +68,7 @@ export default {
   'reason.TooLarge': 'This is too much at once.',
   'reason.NothingToDo': 'This would change nothing.',
   'reason.OutOfRange': 'A number or date is too large or too small.',
+  'reason.AwaitsErasure': 'This dossier is about to be erased, so it cannot be changed.',
   'reason.Overtaken': 'This was changed in the meantime. Reload the page, and look again.',
   'reason.NoDraft': 'This draft no longer exists. Please begin again.',
 };

@@ -71,6 +71,7 @@ export default {
   'reason.TooLarge': 'Dit is te veel in één keer.',
   'reason.NothingToDo': 'Dit zou niets veranderen.',
   'reason.OutOfRange': 'Een getal of datum is te groot of te klein.',
+  'reason.AwaitsErasure': 'Dit dossier wordt binnenkort gewist, en kan dus niet worden gewijzigd.',
   'reason.Overtaken': 'Dit is intussen gewijzigd. Laad de pagina opnieuw, en kijk nog eens.',
   'reason.NoDraft': 'Dit concept bestaat niet meer. Begin opnieuw.',
 };

@@ -100,6 +100,8 @@ export default {
   'operation.ShowOrder': 'Opened an order',
   'operation.ShowSteps': 'Read the steps of an order',
   'operation.ShowChange': 'Looked at a change',
+  'note.ErasureOvertaken':
+    'A dossier has changed since this order was prepared, and will not be erased. Reject the order, and have a new one prepared.',
   'note.NotesWithheld':
     'The remarks on this order rest on private files. They show once two colleagues have confirmed this browser.',
   'note.NotesUnavailable': 'The usual checks of this order could not be made. Look at it with extra care.',

@@ -100,6 +100,8 @@ export default {
   'operation.ShowOrder': 'Opdracht geopend',
   'operation.ShowSteps': 'Stappen van een opdracht gelezen',
   'operation.ShowChange': 'Wijziging bekeken',
+  'note.ErasureOvertaken':
+    'Een dossier is gewijzigd nadat deze opdracht is voorbereid, en wordt niet gewist. Wijs haar af, en laat een nieuwe voorbereiden.',
   'note.NotesWithheld':
     'De opmerkingen bij deze opdracht berusten op besloten dossiers. U ziet ze zodra twee collega’s deze browser hebben bevestigd.',
   'note.NotesUnavailable': 'De gewone controles van deze opdracht zijn niet gelukt. Bekijk haar extra goed.',

@@ -1,0 +1,117 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.KitFixture;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.Operation.Write;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.model.Hash;
+
+/** What can happen between the preparation of an erasure and the end of its call-off period. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class WaitingOrdersTest {
+    private static final OrderKind ERASING = OrderKind.of("erase", "officer");
+
+    private RunningKit kit;
+    private KitFixture fixture;
+    private ApplicationClient anna;
+    private ApplicationClient bram;
+
+    record Patient(String name) {}
+
+    record AdmitPatient() implements Write<Hash> {}
+
+    record RenamePatient(Hash id) implements Write<Void> {}
+
+    record ErasePatient(Hash id) implements Write<Draft> {}
+
+    private final class Ward extends Application {
+        @Override
+        public String name() {
+            return "ward";
+        }
+
+        @Override
+        protected void define(Definition ward) {
+            kit = (RunningKit) ward.kit();
+            Access officer = Access.staff("officer");
+            ward.keep(Kind.of(Patient.class));
+            ward.order(ERASING);
+            ward.oversight("officer", "auditor");
+            ward.write(
+                    AdmitPatient.class,
+                    officer,
+                    (write, request) ->
+                            request.file(Edit.create(new Patient("Aal"))).id());
+            ward.act(
+                    RenamePatient.class,
+                    officer,
+                    (write, request) -> request.file(
+                            kit.dossiers().get(write.id(), Patient.class).revise(new Patient("Bos"))));
+            ward.write(
+                    ErasePatient.class,
+                    officer,
+                    (write, request) -> request.prepare(ERASING, kit.dossiers().erasure(List.of(write.id()))));
+        }
+    }
+
+    @BeforeAll
+    void open(@TempDir Path directory) {
+        fixture = new KitFixture(directory, Ward::new, "ward");
+        fixture.open(mandate -> mandate.callOffWithin(72));
+        anna = fixture.staff(0, "anna", "officer");
+        bram = fixture.staff(0, "bram", "officer");
+    }
+
+    @AfterAll
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void theApproverIsWarnedOfAVersionThatTheOrderLacks() {
+        Hash id = anna.call(new AdmitPatient());
+        Hash order = anna.prepare(new ErasePatient(id));
+        assertThat(bram.call(new ShowOrder(order)).notes()).isEmpty();
+
+        anna.call(new RenamePatient(id));
+
+        assertThat(bram.call(new ShowOrder(order)).notes()).containsExactly(Note.warning("ErasureOvertaken"));
+    }
+
+    @Test
+    void noVersionIsFiledAfterTheOrderIsDone() {
+        Hash id = anna.call(new AdmitPatient());
+        assertThat(bram.approve(anna.prepare(new ErasePatient(id))).done()).isEqualTo(1);
+
+        assertThatThrownBy(() -> anna.call(new RenamePatient(id))).hasMessage("AwaitsErasure");
+    }
+
+    @Test
+    void anOrderThatIsRejectedAfterTheRunnerHasReadItIsNoFault() {
+        Hash order = anna.prepare(new ErasePatient(anna.call(new AdmitPatient())));
+        OrderStore orders = kit.ordersOf("ward");
+        OrderContent read = orders.content(order).orElseThrow();
+
+        bram.reject(order);
+
+        assertThatCode(() -> new OrderRunner(kit, orders).runSteps(read)).doesNotThrowAnyException();
+    }
+}
