@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.StatusOf;
 import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
@@ -101,7 +103,20 @@ final class PollOrders {
                 new Adopt(
                         new VersionId(new DossierId(kit.organisation(), roll.id()), roll.number()), roll.commitment()),
                 new KeepUntil(roll.commitment(), endOfNames(outline.closes())));
-        return request.prepare(proposing, step);
+        List<Step> steps = new ArrayList<>(List.of(step));
+        steps.addAll(endingEarlierUploads(roll, endOfNames(outline.closes())));
+        return request.prepare(proposing, steps);
+    }
+
+    /** Earlier uploads have the same names, and must not outlive the receipt of the list that counts. */
+    private List<Step> endingEarlierUploads(Version<VoterRoll> roll, Instant end) {
+        DossierId dossier = new DossierId(kit.organisation(), roll.id());
+        return IntStream.range(1, roll.number())
+                .mapToObj(number ->
+                        kit.query(new StatusOf(new VersionId(dossier, number))).orElseThrow())
+                .filter(upload -> upload.keptUntil().filter(end::isBefore).isPresent())
+                .map(upload -> Step.of(new KeepUntil(upload.stored().commitment(), end)))
+                .toList();
     }
 
     /** The ledger lets no term end within the call-off period, and a proposal can be approved until the poll's end. */

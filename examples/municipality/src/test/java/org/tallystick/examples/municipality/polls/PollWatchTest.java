@@ -3,10 +3,17 @@ package org.tallystick.examples.municipality.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Kit;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
+import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
 import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 
@@ -26,6 +33,22 @@ class PollWatchTest {
                 .extracting(TrusteeProgress::hasConsented)
                 .containsExactly(false, true, false);
         desk.refuses("NotFound", new ProveVotersErased(poll));
+    }
+
+    @Test
+    void theReceiptCoversEarlierUploadsOfTheNames() {
+        String poll = desk.draftFor(3);
+        desk.officer(new ChooseVoters(poll, PollDesk.residents(4), List.of(PollDesk.DISTRICT)));
+        desk.approve(desk.officer(new ProposePoll(poll)));
+
+        desk.ledger.bench().advanceTo(desk.follow(poll).namesKeptUntil().orElseThrow());
+        desk.ledger.send(desk.kit.service(), new Expire(BenchKit.TOWN));
+
+        Kit kit = desk.kit;
+        assertThat(kit.dossiers().version(PollStore.rollId(poll), 1, VoterRoll.class))
+                .isEmpty();
+        assertThat(desk.follow(poll).namesErased().orElseThrow().order().commitments())
+                .hasSize(2);
     }
 
     @Test
