@@ -15,13 +15,15 @@ public final class Annexes {
      * What one part keeps about a family.
      *
      * @param isOpen whether a request, question or complaint among them waits for the town
+     * @param isCommon whether they name other families too, so that another order may erase them first
      */
-    public record Annex(List<Hash> dossiers, boolean isOpen) {}
+    public record Annex(List<Hash> dossiers, boolean isOpen, boolean isCommon) {}
 
     /** Each takes the id of a household. */
     private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
-            (town, id) -> new Annex(RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id)),
-            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false),
+            (town, id) -> new Annex(
+                    RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id), /* isCommon= */ false),
+            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false, /* isCommon= */ false),
             PayoutsPart::annex);
 
     private Annexes() {}

@@ -118,13 +118,20 @@ record Erasures(Town town) {
         List<Step> own = dossiers.erasure(List.of(id));
         List<Step> steps = new ArrayList<>(own);
         steps.set(0, marks(version.value(), clerk).and(own.get(0)));
-        List<Hash> annexes = Annexes.of(town, id).stream()
-                .flatMap(annex -> annex.dossiers().stream())
-                .toList();
         Call<?> unchanged = own.get(0).calls().get(0);
-        dossiers.erasure(annexes)
+        stepsOfAnnexes(id)
                 .forEach(step -> steps.add(step.calls().size() > Clerk.MAX_TOGETHER ? step : step.and(unchanged)));
         return steps;
+    }
+
+    /** A dossier that another order erases first makes its step revert. So it has a step of its own, and takes no other along. */
+    private List<Step> stepsOfAnnexes(Hash household) {
+        List<Hash> own = new ArrayList<>();
+        List<Hash> common = new ArrayList<>();
+        Annexes.of(town, household).forEach(annex -> (annex.isCommon() ? common : own).addAll(annex.dossiers()));
+        return Stream.concat(Stream.of(own), common.stream().map(List::of))
+                .flatMap(ids -> town.dossiers().erasure(ids).stream())
+                .toList();
     }
 
     /** Files what must remain of the rights in running schemes, and gives the calls that adopt it until these end. */

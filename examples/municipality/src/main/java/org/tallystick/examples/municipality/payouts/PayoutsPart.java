@@ -97,6 +97,6 @@ public final class PayoutsPart {
                 .toList();
         boolean isOpen = payouts.stream().anyMatch(line -> line.is(Settlement.ORDERED))
                 || !Collections.disjoint(rights, new BankTasks(town).payeesInDoubt(task -> true));
-        return new Annex(new BankEvidence(town).filesNaming(household, payouts), isOpen);
+        return new Annex(new BankEvidence(town).filesNaming(household, payouts), isOpen, /* isCommon= */ true);
     }
 }

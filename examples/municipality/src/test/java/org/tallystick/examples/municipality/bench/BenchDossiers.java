@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsListed;
 import org.tallystick.application.DossierContract.AsListedDraft;
@@ -232,10 +233,13 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
         return new WhileCurrent(new VersionId(idOf(version.id()), version.number()));
     }
 
-    /** A step for each dossier. */
+    /** As in the kit, dossiers of one shelf that follow one another share a step. */
     @Override
     public List<Step> erasure(List<Hash> ids) {
         List<Step> steps = new ArrayList<>();
+        List<Call<?>> guards = new ArrayList<>();
+        List<Hash> commitments = new ArrayList<>();
+        Optional<Shelf> shelf = Optional.empty();
         for (Hash id : new LinkedHashSet<>(ids)) {
             List<VersionStatus> versions = filed().stream()
                     .filter(ofDossier(id))
@@ -245,10 +249,20 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
                     .filter(version -> version.keptUntil().isPresent())
                     .map(version -> version.stored().commitment())
                     .toList();
-            if (!kept.isEmpty()) {
-                steps.add(
-                        Step.of(new WhileLast(versions.get(versions.size() - 1).id()), new Erase(kept)));
+            if (kept.isEmpty()) {
+                continue;
             }
+            VersionStatus last = versions.get(versions.size() - 1);
+            if (shelf.equals(Optional.of(last.head().shelf())) && guards.size() <= Clerk.MAX_TOGETHER) {
+                steps.remove(steps.size() - 1);
+            } else {
+                guards.clear();
+                commitments.clear();
+            }
+            shelf = Optional.of(last.head().shelf());
+            guards.add(new WhileLast(last.id()));
+            commitments.addAll(kept);
+            steps.add(new Step(guards).and(new Erase(List.copyOf(commitments))));
         }
         return steps;
     }

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
@@ -30,6 +31,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.Obstacle;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
+import org.tallystick.examples.municipality.payouts.BankDossiers.BankFile;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
@@ -131,6 +133,25 @@ class ErasuresTest {
 
         assertThat(town.tryToApprove(order)).hasSizeGreaterThan(1).containsOnly("Overtaken");
         assertThat(town.officer(new ListErasures(Optional.empty()))).isEmpty();
+    }
+
+    @Test
+    void aBankFileThatGoesWithAnotherFamilyKeepsNothingElseFromErasure() {
+        Family neighbours = people.family("Bos", scheme);
+        people.phone(neighbours.letter());
+        town.clerk().file(Edit.create(new BankFile(List.of(), List.of(family.id(), neighbours.id()))));
+        town.clerk().file(Edit.create(new BankFile(List.of(), List.of(neighbours.id()))));
+        town.officer(new BlockRights(neighbours.household().rights()));
+        Draft order = town.officer(new EraseFamily(neighbours.id()));
+        erase();
+
+        assertThat(town.tryToApprove(order)).containsExactly("AlreadyOrdered");
+
+        town.advance(CALL_OFF_PERIOD);
+        town.auditor(new ListErasures(Optional.empty())).forEach(pending -> town.enforceErasure());
+        assertThat(Annexes.of(town.town(), neighbours.id()))
+                .flatMap(Annexes.Annex::dossiers)
+                .isEmpty();
     }
 
     @Test
