@@ -154,6 +154,7 @@ export default {
     'held the phone or the paper.',
   'right.title': 'Holder',
   'right.intro': 'Only the town knows who has this pseudonym:',
+  'evidence.recovery': 'The proof rests on a recovery of the ledger after block {height}, which you have accepted.',
   'evidence.block': 'Final in block {height}.',
   'evidence.grant': 'Granted by: {officers}. The ledger cannot show that the person exists.',
   'evidence.bill': 'No holder signed. The bill was entered by: {officers}.',

@@ -33,7 +33,8 @@ export function lineProver(book, posting) {
       provenOrders.add(order.order);
     }
     const words = await whatIsProven(book, posting, line, proof, officersOf(order));
-    return `${words} ${t('evidence.block', { height: proof.height })}`;
+    const recoveries = proof.recoveries.map(({ height }) => t('evidence.recovery', { height }));
+    return [words, t('evidence.block', { height: proof.height }), ...recoveries].join(' ');
   };
 }
 

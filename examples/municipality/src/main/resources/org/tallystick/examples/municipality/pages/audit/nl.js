@@ -167,6 +167,7 @@ export default {
     'of het papier had.',
   'right.title': 'Houder',
   'right.intro': 'Alleen de gemeente weet wie dit pseudoniem heeft:',
+  'evidence.recovery': 'Het bewijs berust op een herstel van het grootboek na blok {height}, dat u hebt aanvaard.',
   'evidence.block': 'Definitief in blok {height}.',
   'evidence.grant': 'Toegekend door: {officers}. Het grootboek kan niet tonen dat de persoon bestaat.',
   'evidence.bill': 'Geen houder tekende. De rekening is ingevoerd door: {officers}.',

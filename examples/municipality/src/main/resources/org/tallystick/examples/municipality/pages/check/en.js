@@ -47,6 +47,7 @@ export default {
   'challenge.cancel': 'Check without proof',
 
   'lists.age': 'The lists of issuers and revocations are {age}: as of {time:moment}, block {height:number}.',
+  'lists.recovery': 'The lists rest on a recovery of the ledger after block {height}, which you have accepted.',
   'lists.stale': 'Later revocations are not known here.',
   'lists.offline': 'Newer lists cannot be fetched now. You can go on checking.',
   'lists.rejected':

@@ -40,13 +40,14 @@ export function listsStatus(first, signal) {
   let { knowledge } = first;
 
   function showAge() {
-    const { time, height } = knowledge;
+    const { time, height, recoveries } = knowledge;
     const now = Date.now();
     const words = t('lists.age', { age: ageInWords(time, now), time, height });
     fill(
       age,
       isStale(time, now) ? note('warn', words, ' ', t('lists.stale')) : el('p.soft', words),
       isClockBehind(time, now) && note('warn', t('lists.clockBehind')),
+      recoveries.map((recovery) => note('warn', t('lists.recovery', { height: recovery.height }))),
     );
   }
 

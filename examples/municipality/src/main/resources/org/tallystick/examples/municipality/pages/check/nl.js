@@ -50,6 +50,7 @@ export default {
   'challenge.cancel': 'Controleer zonder bewijs',
 
   'lists.age': 'De lijsten van uitgevers en intrekkingen zijn {age}: stand van {time:moment}, blok {height:number}.',
+  'lists.recovery': 'De lijsten berusten op een herstel van het grootboek na blok {height}, dat u hebt aanvaard.',
   'lists.stale': 'Latere intrekkingen zijn hier niet bekend.',
   'lists.offline': 'Nieuwere lijsten ophalen lukt nu niet. U kunt gewoon controleren.',
   'lists.rejected':

@@ -74,6 +74,7 @@ export default {
 
   'proof.title': 'Accepted by both sides',
   'proof.checking': 'Your browser is checking the proof…',
+  'proof.recovery': 'The proof rests on a recovery of the ledger after block {height}, which you have accepted.',
   'proof.holds':
     'Your browser has checked the proof: number, dates, quantities and amounts stand on the ledger as you see ' +
     'them. {signers} of {validators} validators attest this, at block {height}.',

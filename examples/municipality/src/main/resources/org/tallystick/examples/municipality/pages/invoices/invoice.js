@@ -99,8 +99,12 @@ function relations({ agreement, period, progress, credits, creditNotes }) {
 function proofCard(id, view) {
   const verdict = el('div', { role: 'status' }, el('p.soft', t('proof.checking')));
   checkProof(id, view.document).then(
-    ({ signers, validators, height }) =>
-      fill(verdict, note('good', t('proof.holds', { signers: signers.length, validators, height }))),
+    ({ signers, validators, height, recoveries }) =>
+      fill(
+        verdict,
+        note('good', t('proof.holds', { signers: signers.length, validators, height })),
+        recoveries.map((recovery) => note('warn', t('proof.recovery', { height: recovery.height }))),
+      ),
     (error) => fill(verdict, note('bad', t('proof.fails'), ' ', explain(error))),
   );
   const command = el('code.invoice-command', 'tallystick check-proof FILE.proof --genesis genesis.json');

@@ -75,6 +75,7 @@ export default {
 
   'proof.title': 'Door beide partijen aanvaard',
   'proof.checking': 'Uw browser controleert het bewijs…',
+  'proof.recovery': 'Het bewijs berust op een herstel van het grootboek na blok {height}, dat u hebt aanvaard.',
   'proof.holds':
     'Uw browser heeft het bewijs gecontroleerd: nummer, datums, aantallen en bedragen staan in het grootboek ' +
     'zoals u ze ziet. {signers} van de {validators} validators bevestigen dit, bij blok {height}.',

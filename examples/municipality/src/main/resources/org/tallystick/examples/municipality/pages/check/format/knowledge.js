@@ -2,7 +2,7 @@
 import { LedgerError, verifyProof } from '../../../tallystick.js';
 import { readCatalogue } from './catalogue.js';
 
-/** @import { Genesis, Trust } from '../../../tallystick.js' */
+/** @import { Genesis, Proof, Trust } from '../../../tallystick.js' */
 /** @import { Catalogue } from './catalogue.js' */
 
 /**
@@ -12,6 +12,7 @@ import { readCatalogue } from './catalogue.js';
  * @property {number} time of that block, in Unix milliseconds
  * @property {Uint8Array} checkpoint from which newer knowledge is verified
  * @property {Uint8Array} file
+ * @property {Proof['recoveries']} recoveries on which it rests
  */
 
 /** @typedef {Catalogue & Provenance} Knowledge */
@@ -24,9 +25,9 @@ import { readCatalogue } from './catalogue.js';
  * @throws {LedgerError} as `verifyProof`; BAD_PROOF also for a proof that leaves something out
  */
 export async function readKnowledge(genesis, file, trust) {
-  const { values, height, time, checkpoint } = await verifyProof(genesis, file, trust);
+  const { values, height, time, checkpoint, recoveries } = await verifyProof(genesis, file, trust);
   const provenance = { chainId: genesis.chainId, height: Number(height), time: Date.parse(time), checkpoint, file };
-  return { ...readCatalogue(values), ...provenance };
+  return { ...readCatalogue(values), ...provenance, recoveries };
 }
 
 /**
@@ -44,5 +45,5 @@ export async function updateKnowledge(known, genesis, file, { acceptRecoveries }
   if (offered.height < known.height) {
     throw new LedgerError('OlderKnowledge', `block ${offered.height} is before block ${known.height}`);
   }
-  return offered;
+  return { ...offered, recoveries: [...known.recoveries, ...offered.recoveries] };
 }
