@@ -48,6 +48,7 @@ final class LedgerPeers {
     private final PeerExchange exchange;
     private final Set<PeerChannel> channels = new HashSet<>(); // up or not
     private final Map<NodeId, InetAddress> essentialHosts = new HashMap<>();
+    private final Map<NodeId, InetAddress> memberHosts = new HashMap<>();
 
     /** For any thread. */
     LedgerPeers(PortParts port, List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
@@ -119,6 +120,11 @@ final class LedgerPeers {
     /** The addresses given to this ledger, and those from which a node came that it needs. */
     Stream<InetAddress> knownHosts() {
         return Stream.concat(essentialHosts.values().stream(), book.givenHosts());
+    }
+
+    /** The addresses from which the other nodes came that this ledger lists. */
+    Stream<InetAddress> memberHosts() {
+        return memberHosts.values().stream();
     }
 
     /** Looks for missing peers, and frees what is no longer used. The port calls it at the start, and at a slow pace. */
@@ -227,10 +233,14 @@ final class LedgerPeers {
     }
 
     private void noteHostOf(PeerChannel channel) {
+        InetAddress host = channel.link().remote().getAddress();
         if (peers.isEssential(channel.peer())) {
             essentialHosts.keySet().removeIf(node -> !peers.isEssential(node));
-            essentialHosts.put(channel.peer(), channel.link().remote().getAddress());
+            essentialHosts.put(channel.peer(), host);
             port.knownHosts().changed();
+        } else if (peers.isMember(channel.peer()) && !host.equals(memberHosts.put(channel.peer(), host))) {
+            memberHosts.keySet().removeIf(node -> !peers.isMember(node));
+            port.memberHosts().changed();
         }
     }
 
@@ -299,5 +309,6 @@ final class LedgerPeers {
         inbox.close();
         memory.close();
         port.knownHosts().changed();
+        port.memberHosts().changed();
     }
 }

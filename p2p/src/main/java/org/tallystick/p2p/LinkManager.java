@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class LinkManager implements LinkEvents {
     private final KeepAliveMonitor monitor;
     private final Map<PeerLink, Hash> nonces = new HashMap<>();
     private final Map<PeerLink, Future<?>> deadlines = new HashMap<>();
+    private final PendingConnections fromKnownHosts;
     private final PendingConnections fromMembers;
     private final PendingConnections fromStrangers;
 
@@ -46,6 +48,7 @@ final class LinkManager implements LinkEvents {
         this.links = links;
         this.rejections = rejections;
         this.monitor = new KeepAliveMonitor(io, timings, links.values(), parts.handshake());
+        this.fromKnownHosts = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
         this.fromMembers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
         this.fromStrangers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
     }
@@ -62,8 +65,15 @@ final class LinkManager implements LinkEvents {
             }
         }));
         if (link.isInbound()) {
-            (parts.knownHosts().contains(link.remote().getAddress()) ? fromMembers : fromStrangers).add(link);
+            placesFor(link.remote().getAddress()).add(link);
         }
+    }
+
+    private PendingConnections placesFor(InetAddress host) {
+        if (parts.knownHosts().contains(host)) {
+            return fromKnownHosts;
+        }
+        return parts.memberHosts().contains(host) ? fromMembers : fromStrangers;
     }
 
     @Override
@@ -75,6 +85,7 @@ final class LinkManager implements LinkEvents {
         Future<?> deadline = deadlines.remove(link);
         if (deadline != null) {
             deadline.cancel(false);
+            fromKnownHosts.remove(link);
             fromMembers.remove(link);
             fromStrangers.remove(link);
         }

@@ -70,6 +70,7 @@ public final class PeerPort implements AutoCloseable {
                 settings.timings(),
                 PortBudgets.of(settings.limits()),
                 knownHosts,
+                new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::memberHosts)),
                 links.values(),
                 new Dialer(io, runtime, settings.timings(), resolver, links, sockets::connect),
                 new ChannelHandshake(io, key, ledgers, rejections));

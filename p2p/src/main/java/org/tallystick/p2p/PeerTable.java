@@ -63,6 +63,11 @@ final class PeerTable {
         return essential.test(id);
     }
 
+    /** Whether the ledger lists a node. */
+    boolean isMember(NodeId id) {
+        return member.test(id);
+    }
+
     private Rank rankOf(NodeId id) {
         if (essential.test(id)) {
             return Rank.ESSENTIAL;

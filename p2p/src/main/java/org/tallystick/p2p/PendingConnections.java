@@ -1,19 +1,24 @@
 package org.tallystick.p2p;
 
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Inbound links without a channel. Bounds their number and the TLS handshakes that begin in a second, each of which
- * costs about a millisecond of processor time, and shares both fairly between networks (an IPv4 address, or 64 bits of an
- * IPv6 address). The load of a network is its connections here and its TLS handshakes that began lately. I/O thread only.
+ * costs about a millisecond of processor time, and shares both fairly between networks: first between the widest ones, then
+ * between the narrower ones in each. The load of a network is its connections here, and those that began TLS and left lately.
+ * I/O thread only.
  */
 final class PendingConnections {
     private static final long MAX_REST_NANOS = 100_000_000;
@@ -21,21 +26,40 @@ final class PendingConnections {
     /** The time in which a link that is up opens a channel, if it can. */
     private static final long CHANCE_NANOS = 2_000_000_000;
 
+    /** The prefixes /16, /24 and /32. */
+    private static final List<Integer> IPV4_PREFIX_BYTES = List.of(2, 3, 4);
+
+    /** A provider (/32), a site (/48) and a link (/64). */
+    private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
+
+    /** Three loads and a link's progress fit into one number with this many bits each. */
+    private static final int BITS = 15;
+
     private final IoThread io;
     private final int places;
     private final Duration memory;
     private final Map<PeerLink, Origin> networks = new LinkedHashMap<>(); // the oldest connection first
     private final Set<PeerLink> waiting = new LinkedHashSet<>(); // for TLS
-    private final Map<ByteBuffer, Origin> origins = new HashMap<>();
+    private final Set<PeerLink> begun = new HashSet<>(); // with TLS
+    private final Map<Prefix, Origin> origins = new HashMap<>();
     private boolean busy;
 
-    /** A network and its load. */
+    private record Prefix(boolean isIpv6, ByteBuffer bytes) {}
+
+    /** A network and its load, which includes that of the narrower ones in it. */
     private static final class Origin {
-        final ByteBuffer prefix;
+        final Prefix prefix;
+        final Origin wider; // null for the widest
         int load;
 
-        Origin(ByteBuffer prefix) {
+        Origin(Prefix prefix, Origin wider) {
             this.prefix = prefix;
+            this.wider = wider;
+        }
+
+        /** Orders networks by the load of the widest one that they are in, and then by that of each narrower one. */
+        long rank() {
+            return (wider == null ? 0 : wider.rank() << BITS) + Math.min(load, (1 << BITS) - 1);
         }
     }
 
@@ -50,15 +74,26 @@ final class PendingConnections {
         if (networks.size() >= places) {
             evict(leastDeserving());
         }
-        byte[] address = connection.remote().getAddress().getAddress();
-        Origin network = origins.computeIfAbsent(ByteBuffer.wrap(address, 0, Math.min(8, address.length)), Origin::new);
-        networks.put(connection, network);
-        network.load++;
+        networks.put(connection, burden(connection.remote().getAddress()));
         connection.awaitTurn(ready -> {
             if (networks.containsKey(ready) && waiting.add(ready)) {
                 secureNext();
             }
         });
+    }
+
+    /** Adds one to the load of each network of an address, and returns the narrowest. */
+    private Origin burden(InetAddress address) {
+        boolean isIpv6 = address instanceof Inet6Address;
+        byte[] bytes = address.getAddress();
+        Origin network = null;
+        for (int length : isIpv6 ? IPV6_PREFIX_BYTES : IPV4_PREFIX_BYTES) {
+            Origin wider = network;
+            network = origins.computeIfAbsent(
+                    new Prefix(isIpv6, ByteBuffer.wrap(bytes, 0, length)), prefix -> new Origin(prefix, wider));
+            network.load++;
+        }
+        return network;
     }
 
     /** Which removes it. Only a link that is up gets a reason, as a flood would fill the list of rejections. */
@@ -74,7 +109,12 @@ final class PendingConnections {
     /** The link has a channel or has ended, or was never here. */
     void remove(PeerLink connection) {
         waiting.remove(connection);
-        lighten(networks.remove(connection));
+        Origin network = networks.remove(connection);
+        if (begun.remove(connection)) {
+            io.schedule(memory, () -> lighten(network));
+        } else {
+            lighten(network);
+        }
     }
 
     /** Begins TLS with the network that has the lowest load. */
@@ -83,11 +123,10 @@ final class PendingConnections {
             return;
         }
         busy = true;
-        PeerLink next = Collections.min(waiting, Comparator.comparingInt(this::load));
+        PeerLink next = Collections.min(
+                waiting, Comparator.comparingLong(link -> networks.get(link).rank()));
         waiting.remove(next);
-        Origin network = networks.get(next);
-        network.load++;
-        io.schedule(memory, () -> lighten(network));
+        begun.add(next);
         // A slow machine gets more time, as a validator would wait behind all handshakes that it has not come to.
         Duration turn = Duration.ofSeconds(1).dividedBy(places);
         long due = io.now() + turn.toNanos();
@@ -104,10 +143,6 @@ final class PendingConnections {
         });
     }
 
-    private int load(PeerLink connection) {
-        return networks.get(connection).load;
-    }
-
     /** Runs for each connection of a flood, while a validator waits behind them to be accepted; so it looks nothing up. */
     private PeerLink leastDeserving() {
         PeerLink found = null;
@@ -118,7 +153,7 @@ final class PendingConnections {
             @SuppressWarnings("EnumOrdinal") // stages are in their order
             int progress = 2 * candidate.stage().ordinal() + Long.signum(candidate.bytesReceived());
             boolean hadItsChance = candidate.unusedFor(now) > CHANCE_NANOS;
-            long merit = (hadItsChance ? -1 : progress) - ((long) entry.getValue().load << Integer.SIZE);
+            long merit = (hadItsChance ? -1 : progress) - (entry.getValue().rank() << BITS);
             if (merit < lowest) {
                 lowest = merit;
                 found = candidate;
@@ -127,9 +162,11 @@ final class PendingConnections {
         return found;
     }
 
-    private void lighten(Origin network) {
-        if (network != null && --network.load == 0) {
-            origins.remove(network.prefix);
+    private void lighten(Origin narrowest) {
+        for (Origin network = narrowest; network != null; network = network.wider) {
+            if (--network.load == 0) {
+                origins.remove(network.prefix);
+            }
         }
     }
 }

@@ -7,8 +7,8 @@ package org.tallystick.p2p;
  *
  * @param maxPeers connections that are up; further ones are rejected with the reason {@code FULL}
  * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes begun in a second; as many again are
- *     kept for addresses of validators and those given to this node. A further connection takes the place of one from the
- *     address that uses the most
+ *     kept for addresses of validators and those given to this node, and again for addresses of other members. A further
+ *     connection takes the place of one from the network that uses the most
  * @param maxAddresses addresses learned from peers; further ones are ignored
  * @param urgentQueueBytes consensus messages waiting for one peer; at the limit the peer is shed
  * @param promptQueueBytes status, requests and announcements waiting for one peer; at the limit new ones are dropped

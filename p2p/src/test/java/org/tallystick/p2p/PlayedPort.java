@@ -4,6 +4,7 @@ import static org.tallystick.p2p.TransportTestBase.idOf;
 import static org.tallystick.p2p.TransportTestBase.item;
 import static org.tallystick.p2p.TransportTestBase.key;
 
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -75,7 +76,9 @@ final class PlayedPort {
                 io, runtime, TIMINGS, host -> new InetAddress[0], links, target -> dialled.put(target.address, target));
         rejections = new RecentRejections("played port", hosts, runtime::wallClockMillis, runtime::nanoTime);
         ChannelHandshake handshake = new ChannelHandshake(io, KEY, ledgers, rejections);
-        parts = new PortParts(io, limits, TIMINGS, PortBudgets.of(limits), hosts, links.values(), dialer, handshake);
+        KnownHosts members = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::memberHosts));
+        parts = new PortParts(
+                io, limits, TIMINGS, PortBudgets.of(limits), hosts, members, links.values(), dialer, handshake);
         manager = new LinkManager(parts, KEY, links, rejections);
     }
 
@@ -94,7 +97,15 @@ final class PlayedPort {
     }
 
     LedgerPeers open(int ledger, int nodeKey, Predicate<NodeId> admission, InetSocketAddress... bootstrap) {
-        NetworkContext context = new NetworkContext(item(ledger), 1, key(nodeKey), admission, runtime);
+        return open(new NetworkContext(item(ledger), 1, key(nodeKey), admission, runtime), bootstrap);
+    }
+
+    /** Opens a ledger that admits all nodes, and lists some as members. */
+    LedgerPeers openHybrid(int ledger, Predicate<NodeId> member) {
+        return open(new NetworkContext(item(ledger), 1, key(OWN), node -> true, node -> false, member, runtime));
+    }
+
+    private LedgerPeers open(NetworkContext context, InetSocketAddress... bootstrap) {
         LedgerPeers peers = new LedgerPeers(
                 parts, List.of(bootstrap), context, ledgers.isEmpty() ? listener : new RecordingListener());
         Hash tag = LinkProofs.tag(context.chainId(), KEY);
@@ -116,6 +127,23 @@ final class PlayedPort {
 
     PlayedLink accept(PublicKey from, boolean isDirect) {
         return new PlayedLink(this, new PeerLink(manager, runtime::nanoTime, null), address(9), from, isDirect);
+    }
+
+    /** A direct link that a new port has dialled from a host. */
+    PlayedLink acceptFrom(String host) {
+        PeerLink link = new PeerLink(manager, runtime::nanoTime, null);
+        return new PlayedLink(this, link, AddressBook.address(host, 9), newPortKey(), /* isDirect= */ true);
+    }
+
+    /** A TCP connection from a host, which has sent some bytes and whose TLS never ends. */
+    PeerLink connectFrom(String host, int bytes) {
+        PeerLink link = new PeerLink(manager, runtime::nanoTime, null);
+        link.install(new EmbeddedChannel(), AddressBook.address(host, 9), ChannelInboundHandlerAdapter::new);
+        manager.onUnused(link);
+        if (link.received(bytes) > 0) {
+            link.onFirstBytes();
+        }
+        return link;
     }
 
     /** Lets a new port answer at an address that is being dialled. */

@@ -1,0 +1,60 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Strangers open many connections, each from another address, during the handshake of an honest node. */
+class PendingConnectionsTest {
+    private static final String HONEST = "127.1.1.1";
+    private static final String MANY_NETWORKS = "127.%d.0.1";
+    private static final int HELLO_BYTES = 500;
+
+    private final PlayedPort port = new PlayedPort(TransportLimits.DEFAULT.withMaxHandshakes(8));
+
+    private void flood(String pattern, int bytes) {
+        for (int i = 2; i < 100; i++) {
+            port.connectFrom(pattern.formatted(i), bytes);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.1.1.1, 127.1.2.%d",
+        "127.1.1.1, 127.2.%d.1",
+        "2001:db8:1::1, 2001:db8:2:%x::1",
+        "2001:db8:1::1, 3fff:0:%x::1"
+    })
+    void theAddressesOfOneNetworkDisplaceOnlyEachOther(String honest, String pattern) {
+        PeerLink link = port.connectFrom(honest, HELLO_BYTES);
+
+        flood(pattern, HELLO_BYTES);
+
+        assertThat(link.ended()).isFalse();
+    }
+
+    @Test
+    void silentConnectionsFromManyNetworksDisplaceNoHandshake() {
+        PeerLink link = port.connectFrom(HONEST, HELLO_BYTES);
+
+        flood(MANY_NETWORKS, 0);
+
+        assertThat(link.ended()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "3, true"})
+    void onlyAMemberKeepsAPlaceAtTheAddressThatItHadBefore(int node, boolean isDisplaced) {
+        port.openHybrid(1, PlayedPort.only(2));
+        PlayedLink before = port.acceptFrom(HONEST);
+        before.join(1, node, 0);
+        before.hangUp();
+        PeerLink link = port.connectFrom(HONEST, HELLO_BYTES);
+
+        flood(MANY_NETWORKS, HELLO_BYTES);
+
+        assertThat(link.ended()).isEqualTo(isDisplaced);
+    }
+}
