@@ -31,7 +31,8 @@ import org.tallystick.model.Transaction;
  *
  * <p>Only a <em>firm</em> offer evicts others, and only firm ones enter while the node is under strain. An offer is firm if it
  * will almost surely be paid: it is ready, does not expire within seconds, outlasts a rise of the price by half, and is within
- * its payer's {@linkplain PayerCredit credit}. Each condition answers a known way to empty a mempool free of charge.
+ * its payer's {@linkplain PayerCredit credit}. Those before it in its lane must last as well, and have the same payer.
+ * Each condition answers a known way to empty a mempool free of charge.
  */
 final class FeeMarket {
     static final int MAX_REPLACEMENTS = 8;
@@ -157,9 +158,18 @@ final class FeeMarket {
         Transaction body = transaction.transaction().body();
         Purse purse = purses.get(charge.key());
         return body.sequence() <= lane.readyEnd()
-                && body.validUntil() - prices.time().toEpochMilli() >= MIN_FIRM_LIFETIME_MS
-                && maxBasePrice(transaction, prices) >= prices.basePrice() + prices.basePrice() / 2
-                && (purse == null ? 0 : purse.bids.size()) < credit.of(body.feePayer());
+                && lasts(transaction, prices)
+                && (purse == null ? 0 : purse.bids.size()) < credit.of(body.feePayer())
+                && lane.held.headMap(body.sequence()).values().stream()
+                        .allMatch(before -> before.bid != null
+                                && before.bid.purse.equals(charge.key())
+                                && lasts(before.transaction, prices));
+    }
+
+    /** Whether an offer neither expires within seconds, nor is priced out by a rise of the price by half. */
+    private static boolean lasts(EncodedTransaction transaction, Prices prices) {
+        return transaction.transaction().body().validUntil() - prices.time().toEpochMilli() >= MIN_FIRM_LIFETIME_MS
+                && maxBasePrice(transaction, prices) >= prices.basePrice() + prices.basePrice() / 2;
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
@@ -118,8 +119,9 @@ record MempoolGate(
         if (uncovered.isPresent()) {
             return Verdict.rejected(uncovered.get());
         }
-        boolean isFirm = market.isFirm(transaction, place.lane(), covered, place.prices());
-        if (!isFirm && market.credit().isStrained()) {
+        BooleanSupplier isFirm =
+                () -> market.isFirm(transaction, place.lane(), covered, place.prices()); // reads the lane
+        if (market.credit().isStrained() && !isFirm.getAsBoolean()) {
             return Verdict.rejected(
                     Reason.POOL_FULL,
                     "many transactions have left this node unpaid lately, so it takes only firm offers; retry later");
@@ -129,10 +131,10 @@ record MempoolGate(
         if (noRoom.isEmpty() || freed >= transaction.size()) {
             return place;
         }
-        boolean mayEvict = isFirm
-                && noRoom.get().reason() == Reason.POOL_FULL
+        boolean mayEvict = noRoom.get().reason() == Reason.POOL_FULL
                 && !place.payer().isReserved()
-                && (freed > 0 || !shares.isAtSenderLimit(place.payer(), body.sender()));
+                && (freed > 0 || !shares.isAtSenderLimit(place.payer(), body.sender()))
+                && isFirm.getAsBoolean();
         List<Held> victims = mayEvict ? market.victimsFor(body, place.lane(), transaction.size() - freed) : List.of();
         return victims.isEmpty() ? Verdict.rejected(noRoom.get()) : place.evicting(victims);
     }

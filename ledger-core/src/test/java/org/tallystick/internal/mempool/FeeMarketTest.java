@@ -271,4 +271,22 @@ class FeeMarketTest {
         assertThat(displacedBy(offer(1, 0, 0, 0))).isEmpty();
         assertThat(pool.add(offer(ATTACKER, 0, 0, 0), () -> reads, NOW, 1_000)).isInstanceOf(Admission.Added.class);
     }
+
+    @Test
+    void anOfferBehindOneThatMayNeverBePaidEvictsNothing() {
+        long atTheEdge = 510L * (1_000 + offer(ATTACKER, 1, 0, 500).size());
+        Fee ofASponsor = new Fee(Amount.of(MAX_FEE), 500, Optional.of(id(RICH)));
+        SignedTransaction unsponsored =
+                signed(ATTACKER, body(ATTACKER, 2, 0, 0).fee(ofASponsor)).transaction();
+        add(signed(ATTACKER, body(ATTACKER, 0, 0, 500).validUntil(Instant.ofEpochMilli(NOW + 10))));
+        add(signed(ATTACKER, body(ATTACKER, 1, 0, 0).fee(fee(atTheEdge, 500))));
+        add(EncodedTransaction.of(TransactionCodec.sponsor(unsponsored, List.of(MockSigner.numbered(RICH)))));
+        add(offer(ATTACKER, 3, 0, 500));
+        assertThat(pool.ready()).isEqualTo(4);
+        fill();
+
+        assertThat(IntStream.range(0, 4)
+                        .mapToObj(lane -> add(offer(ATTACKER, lane, 1, 500)) instanceof Admission.Added))
+                .containsExactly(false, false, false, true);
+    }
 }
