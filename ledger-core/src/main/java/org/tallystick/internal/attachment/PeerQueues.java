@@ -18,7 +18,8 @@ final class PeerQueues {
 
     static final int MAX_WAITING = 64;
 
-    private static final int MAX_QUEUES = 256;
+    /** Beyond this number, a new queue drops those that are not needed. The ledger bounds the others by the nodes that it lists. */
+    private static final int KEPT_QUEUES = 256;
 
     /** An offer waits for chunks, so offers have a queue of their own. The node is empty for strangers. */
     private record Source(Optional<NodeId> node, boolean offers) {}
@@ -27,6 +28,7 @@ final class PeerQueues {
         final TransferLimiter.Pace pace = limiter.newPace();
         final AtomicInteger waiting = new AtomicInteger();
         CompletableFuture<?> last = Steps.done();
+        volatile boolean isDropped;
     }
 
     private final Predicate<NodeId> isKnown;
@@ -49,8 +51,8 @@ final class PeerQueues {
     synchronized boolean add(
             NodeId from, boolean isOffer, Function<TransferLimiter.Pace, CompletableFuture<Void>> request) {
         Source source = new Source(Optional.of(from).filter(isKnown), isOffer);
-        if (!queues.containsKey(source) && !makeRoomForQueue()) {
-            return false;
+        if (!queues.containsKey(source) && queues.size() >= KEPT_QUEUES) {
+            dropNeedlessQueues();
         }
         PeerQueue queue = queues.computeIfAbsent(source, unused -> new PeerQueue());
         if (queue.waiting.get() >= MAX_WAITING) {
@@ -58,13 +60,15 @@ final class PeerQueues {
         }
         queue.waiting.incrementAndGet();
         queue.last = queue.last
-                .thenComposeAsync(previous -> request.apply(queue.pace), threads)
+                .thenComposeAsync(previous -> queue.isDropped ? Steps.done() : request.apply(queue.pace), threads)
                 .handle((served, failure) -> queue.waiting.decrementAndGet());
         return true;
     }
 
-    /** Returns whether there is room, if need be after the empty queues have been dropped. */
-    private boolean makeRoomForQueue() {
-        return queues.size() < MAX_QUEUES || queues.values().removeIf(queue -> queue.waiting.get() == 0);
+    /** Drops the empty queues, and with their requests those of nodes that the ledger no longer knows. */
+    private void dropNeedlessQueues() {
+        queues.forEach((source, queue) -> queue.isDropped = queue.waiting.get() == 0
+                || source.node().filter(isKnown.negate()).isPresent());
+        queues.values().removeIf(queue -> queue.isDropped);
     }
 }

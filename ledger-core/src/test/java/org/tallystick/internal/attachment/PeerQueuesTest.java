@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.NodeId;
+import org.tallystick.testkit.MockSigner;
 
 class PeerQueuesTest {
     private final NodeId member = newNode();
@@ -72,5 +75,26 @@ class PeerQueuesTest {
         assertThat(queues.add(member, false, pace -> Steps.done())).isTrue();
         serveAll();
         assertThat(queues.add(member, true, pace -> Steps.done())).isTrue();
+    }
+
+    @Test
+    void nodesThatAnOrganisationListsInTurnKeepOutNoMember() {
+        Set<NodeId> listed = new HashSet<>(Set.of(member));
+        PeerQueues shared =
+                new PeerQueues(listed::contains, new TransferLimiter(new SimulatedTime().runtime()), runnable::add);
+        CompletableFuture<Void> stalled = new CompletableFuture<>();
+        for (int i = 0; i < 300; i++) {
+            NodeId node = new NodeId(MockSigner.numbered(i).publicKey());
+            listed.add(node);
+            shared.add(node, true, pace -> stalled);
+            shared.add(node, true, pace -> serve("former member"));
+            serveAll();
+            listed.remove(node);
+        }
+
+        assertThat(shared.add(member, true, pace -> serve("member"))).isTrue();
+        stalled.complete(null);
+        serveAll();
+        assertThat(served).startsWith("member").hasSizeLessThan(50);
     }
 }
