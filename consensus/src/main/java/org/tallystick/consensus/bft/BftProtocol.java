@@ -100,7 +100,7 @@ final class BftProtocol implements ConsensusProtocol {
             }
         } else if (named > now) {
             if (named == now + 1) {
-                early.add(message);
+                early.add(message, epoch.committee().indexOf(message.from()) >= 0);
             }
             answer(message.from(), new Effect.CatchUp(message.from(), epoch.headHeight() + 1), effects);
         }

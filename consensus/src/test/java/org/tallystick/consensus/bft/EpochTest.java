@@ -3,8 +3,11 @@ package org.tallystick.consensus.bft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.BlockHeader;
@@ -238,6 +241,26 @@ class EpochTest {
         probe.handle(new EngineEvent.Received(probe.node(0), later.encode(vote)));
         assertThat(probe.effects(Effect.Verify.class)).isEmpty();
         finish(boundary(probe.block(1, genesis, 5)));
+        assertThat(probe.effects(Effect.Verify.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4194304", "100, 64"})
+    void othersKeepOutNoVoteOfTheNextEpoch(int senders, int bytes) {
+        MessageCodec later = new MessageCodec(Probe.CHAIN, 1, 4);
+        byte[] noise = Arrays.copyOf(later.encode(new Item.EpochQuery()).toArray(), bytes);
+        for (int i = 0; i < senders; i++) {
+            NodeId sender = i == 0
+                    ? probe.node(1)
+                    : new NodeId(MockSigner.numbered(1_000 + i).publicKey());
+            probe.handle(new EngineEvent.Received(sender, Bytes.wrap(noise)));
+        }
+        Subject nullify = Subject.nullify(1);
+        Vote vote = new Vote(nullify, 0, MockSigner.numbered(0).sign(nullify.signedMessage(Probe.CHAIN, 1)));
+
+        probe.handle(new EngineEvent.Received(probe.node(0), later.encode(vote)));
+        finish(boundary(probe.block(1, genesis, 5)));
+
         assertThat(probe.effects(Effect.Verify.class)).hasSize(1);
     }
 

@@ -29,13 +29,13 @@ final class ForkLimits {
     /** Blocks that turned out invalid and are remembered with who delivered them. */
     static final int MAX_REFUSED = 128;
 
-    /** Blocks that are being asked for. */
-    static final int MAX_WANTS = 64;
+    /** Blocks that are being asked for; twice what all peers of a node can name, so that none takes another's room. */
+    static final int MAX_WANTS = 1024;
 
     /** Of one peer's naming. */
     static final int MAX_WANTS_OF_PEER = 8;
 
-    /** How often a block is requested before the node waits until it is named again. */
+    /** How often a block is requested before the node waits until it is named again; more if more peers name it. */
     static final int MAX_ATTEMPTS = 8;
 
     /** Blocks in one message. */

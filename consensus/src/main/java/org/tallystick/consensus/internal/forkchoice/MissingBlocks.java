@@ -10,7 +10,8 @@ import org.tallystick.model.NodeId;
 
 /** Missing blocks that peers have named; each is requested a bounded number of times. */
 final class MissingBlocks {
-    private static final int MAX_SOURCES = 4;
+    /** As many as a node has peers, so that those which name a block first cannot keep the others from being asked. */
+    private static final int MAX_SOURCES = 64;
 
     private static final class Want {
         private final NodeId namedBy;
@@ -68,7 +69,7 @@ final class MissingBlocks {
         for (Iterator<Map.Entry<Hash, Want>> all = wants.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Hash, Want> entry = all.next();
             Want want = entry.getValue();
-            if (want.attempts >= ForkLimits.MAX_ATTEMPTS) {
+            if (want.attempts >= Math.max(ForkLimits.MAX_ATTEMPTS, want.sources.size())) {
                 all.remove();
             } else {
                 NodeId peer = want.sources.get(want.attempts++ % want.sources.size());
