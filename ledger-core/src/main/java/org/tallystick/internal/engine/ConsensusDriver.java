@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.sync.PeerTaskQueue;
+import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
@@ -27,6 +29,8 @@ public final class ConsensusDriver {
     private static final Duration STATUS_LAG = Duration.ofMillis(100);
     private static final int CALM = 4;
     private static final long MAX_BYTES_OF_A_PEER = 72L << 20;
+    private static final long MAX_BYTES_OF_VALIDATORS = 4 * MAX_BYTES_OF_A_PEER;
+    private static final long MAX_BYTES_OF_OTHERS = MAX_BYTES_OF_A_PEER;
     private static final int MAX_ANSWERS = 8;
 
     private final ConsensusProtocol protocol;
@@ -39,13 +43,15 @@ public final class ConsensusDriver {
     private int answered; // in this turn; on the thread
     private final AtomicBoolean statusDue = new AtomicBoolean();
     private final AtomicInteger waiting = new AtomicInteger();
+    private final PeerTaskQueue ofValidators =
+            new PeerTaskQueue(this::enqueue, MAX_BYTES_OF_A_PEER, MAX_BYTES_OF_VALIDATORS);
+    private final PeerTaskQueue ofOthers = new PeerTaskQueue(this::enqueue, MAX_BYTES_OF_A_PEER, MAX_BYTES_OF_OTHERS);
     private DurableEffectQueue outbox;
     private Consumer<Effect> immediate;
     private long serial; // on the thread
     private volatile long began; // when the current event was taken up; 0 between events
     private volatile EngineStatus status;
     private volatile boolean started;
-    private volatile long bytesOfAPeer = MAX_BYTES_OF_A_PEER;
 
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
@@ -68,24 +74,27 @@ public final class ConsensusDriver {
 
     /** Hands over an event that is made on the engine's thread. */
     public void post(Supplier<EngineEvent> event) {
-        post(event, () -> {});
+        enqueue(() -> handle(event.get()));
     }
 
-    /** Hands over an event, and does something on the engine's thread when it has been handled. */
-    public void post(EngineEvent event, Runnable handled) {
-        post(() -> event, handled);
+    /** Hands over a peer's message in that peer's turn, or drops it. Other nodes take no room of the validators. */
+    public void receive(EngineEvent.Received message, boolean isFromValidator) {
+        (isFromValidator ? ofValidators : ofOthers)
+                .add(message.from(), message.message().size(), () -> handle(message));
     }
 
-    private void post(Supplier<EngineEvent> event, Runnable handled) {
+    /** Drops the backlog of a peer that has gone. */
+    public void disconnected(NodeId peer) {
+        ofValidators.disconnected(peer);
+        ofOthers.disconnected(peer);
+    }
+
+    private void enqueue(Runnable task) {
         runtime.markActive();
         waiting.incrementAndGet();
         thread.execute(() -> {
             waiting.decrementAndGet();
-            try {
-                handle(event.get());
-            } finally {
-                handled.run();
-            }
+            task.run();
         });
     }
 
@@ -101,14 +110,10 @@ public final class ConsensusDriver {
         }
     }
 
-    /** How many bytes of one peer's messages may wait for the engine. */
-    public long bytesOfAPeer() {
-        return bytesOfAPeer;
-    }
-
-    /** Lowers {@link #bytesOfAPeer}, or raises it again. */
+    /** Lowers the bytes of one peer's messages that may wait for the engine, or raises them again. */
     public void limitBytesOfAPeer(long bytes) {
-        bytesOfAPeer = Math.min(MAX_BYTES_OF_A_PEER, bytes);
+        ofValidators.limitBytesOfAPeer(bytes);
+        ofOthers.limitBytesOfAPeer(bytes);
     }
 
     /** Whether hardly anything waits for the engine. */

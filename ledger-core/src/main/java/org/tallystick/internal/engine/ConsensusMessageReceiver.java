@@ -58,8 +58,7 @@ public record ConsensusMessageReceiver(
         message.ifPresent(whole -> engine.accept(new EngineEvent.Received(from, whole)));
     }
 
-    private boolean isValidator(NodeId node) {
-        return chain.head().epochInfo().config().validators().validators().stream()
-                .anyMatch(validator -> validator.node().equals(node));
+    public boolean isValidator(NodeId node) {
+        return chain.head().epochInfo().config().validators().indexOf(node).isPresent();
     }
 }

@@ -2,9 +2,8 @@ package org.tallystick.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -32,13 +31,9 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
-/**
- * Dispatches messages from peers to the parts of the node. Each peer may have a bounded number of bytes waiting for the
- * engine; what exceeds it is dropped, which is no worse than a lost message.
- */
+/** Dispatches messages from peers to the parts of the node. */
 final class PeerMessageRouter implements NetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMessageRouter.class);
-    private static final int COST_OF_A_MESSAGE = 1_024;
 
     private final NodeLifecycle lifecycle;
     private final BlockTree tree;
@@ -54,7 +49,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final BiConsumer<NodeId, byte[]> attachments;
     private final Consumer<NodeId> onLost;
     private final ConsensusMessageReceiver messages;
-    private final Map<NodeId, AtomicLong> waitingBytes = new ConcurrentHashMap<>();
+    private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final List<NodeId> early = new ArrayList<>(); // guarded by itself
     private boolean networkThere; // guarded by early
 
@@ -95,7 +90,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public void onConnected(NodeId peer) {
-        waitingBytes.put(peer, new AtomicLong());
+        connected.add(peer);
         syncer.connected(peer);
         fetcher.connected(peer);
         synchronized (early) {
@@ -115,7 +110,7 @@ final class PeerMessageRouter implements NetworkListener {
             waiting = List.copyOf(early);
             early.clear();
         }
-        waiting.stream().filter(waitingBytes::containsKey).forEach(this::greet);
+        waiting.stream().filter(connected::contains).forEach(this::greet);
     }
 
     private void greet(NodeId peer) {
@@ -130,7 +125,8 @@ final class PeerMessageRouter implements NetworkListener {
     @Override
     public void onDisconnected(NodeId peer, String reason) {
         LOG.debug("lost peer {}: {}", peer.shortHex(), reason); // the transport logs it, within a limit
-        waitingBytes.remove(peer);
+        connected.remove(peer);
+        driver.disconnected(peer);
         messages.disconnected(peer);
         syncer.disconnected(peer);
         fetcher.disconnected(peer);
@@ -168,16 +164,9 @@ final class PeerMessageRouter implements NetworkListener {
     }
 
     private void toEngine(EngineEvent.Received message) {
-        AtomicLong waiting = waitingBytes.get(message.from());
-        long cost = message.message().size() + (long) COST_OF_A_MESSAGE;
-        if (waiting == null) {
-            return;
+        if (connected.contains(message.from())) {
+            driver.receive(message, messages.isValidator(message.from()));
         }
-        if (waiting.addAndGet(cost) > driver.bytesOfAPeer()) {
-            waiting.addAndGet(-cost);
-            return;
-        }
-        driver.post(message, () -> waiting.addAndGet(-cost));
     }
 
     @Override

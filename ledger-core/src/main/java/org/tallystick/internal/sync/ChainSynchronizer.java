@@ -142,6 +142,7 @@ public final class ChainSynchronizer {
     }
 
     public void disconnected(NodeId peer) {
+        List.of(statuses, news, answers).forEach(queue -> queue.disconnected(peer));
         thread.execute(() -> {
             claims.disconnected(peer);
             presence.disconnected(peer);

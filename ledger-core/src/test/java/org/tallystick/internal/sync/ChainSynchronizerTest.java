@@ -386,4 +386,22 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
 
         assertThat(imported).extracting(part -> part.get(0).header().height()).containsExactly(1L, 2L);
     }
+
+    @Test
+    void peersThatFillTheQueueKeepOutNoAnnouncedBlock() {
+        for (int flooder = 10; flooder < 13; flooder++) {
+            for (int bytes = 1 << 20; bytes > 0; bytes /= 2) {
+                byte[] noise = new byte[bytes];
+                for (int i = 0; i < 40; i++) {
+                    syncer.gossip(peer(flooder), noise);
+                }
+            }
+        }
+        connect(FIRST, 0);
+
+        syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(1, 1))));
+        run(Duration.ofMillis(100));
+
+        assertThat(imported).hasSize(1);
+    }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
@@ -14,6 +16,7 @@ class PeerTaskQueueTest {
     private static final int PART = 100_000;
 
     private final Queue<Runnable> thread = new ArrayDeque<>();
+    private final List<Integer> read = new ArrayList<>();
     private final PeerTaskQueue backlog = new PeerTaskQueue(thread::add, 350_000, 800_000);
 
     private static NodeId peer(int number) {
@@ -22,30 +25,57 @@ class PeerTaskQueueTest {
         return new NodeId(PrivateKey.fromSeed(seed).publicKey());
     }
 
-    private int fill(NodeId peer) {
-        int taken = 0;
-        while (backlog.add(peer, PART, () -> {})) {
-            taken++;
+    private void send(int peer, int messages, int bytes) {
+        NodeId from = peer(peer);
+        for (int i = 0; i < messages; i++) {
+            backlog.add(from, bytes, () -> read.add(peer));
         }
-        return taken;
+    }
+
+    private List<Integer> readAll() {
+        read.clear();
+        while (!thread.isEmpty()) {
+            thread.remove().run();
+        }
+        return read;
     }
 
     @Test
-    void boundsEachPeerAndAllTogether() {
-        assertThat(fill(peer(1))).isEqualTo(3);
-        assertThat(fill(peer(2))).isEqualTo(3);
-        assertThat(fill(peer(3))).isEqualTo(1);
-        assertThat(thread).hasSize(7);
+    void boundsEachPeer() {
+        send(1, 10, PART);
+
+        assertThat(readAll()).hasSize(3);
+    }
+
+    @Test
+    void inAFullRoomThePeersWithMostGiveWay() {
+        send(1, 10, PART);
+        send(2, 10, PART);
+        send(3, 2, PART);
+        send(1, 10, PART);
+        send(2, 10, PART);
+
+        assertThat(readAll()).hasSize(7).filteredOn(peer -> peer == 3).hasSize(2);
+    }
+
+    @Test
+    void smallMessagesOfManyPeersKeepOutNoLargeOne() {
+        for (int flooder = 2; flooder < 12; flooder++) {
+            send(flooder, 100, 0);
+        }
+        send(1, 1, 300_000);
+
+        assertThat(readAll()).contains(1);
     }
 
     @Test
     void hasRoomAgainForWhatWasRead() {
-        fill(peer(1));
+        send(1, 10, PART);
         thread.remove().run();
-        assertThat(fill(peer(1))).isEqualTo(1);
-        thread.forEach(Runnable::run);
-        thread.clear();
-        assertThat(fill(peer(1))).isEqualTo(3);
+        send(1, 10, PART);
+        assertThat(readAll()).hasSize(3);
+        send(1, 10, PART);
+        assertThat(readAll()).hasSize(3);
     }
 
     @Test
@@ -54,15 +84,31 @@ class PeerTaskQueueTest {
             throw new IllegalStateException("made for the test");
         });
         assertThatThrownBy(() -> thread.remove().run()).isInstanceOf(IllegalStateException.class);
-        assertThat(fill(peer(1))).isEqualTo(3);
+        send(1, 10, PART);
+        assertThat(readAll()).hasSize(3);
     }
 
     @Test
     void verySmallMessagesAreBoundedToo() {
-        int taken = 0;
-        while (backlog.add(peer(1), 0, () -> {})) {
-            taken++;
-        }
-        assertThat(taken).isBetween(100, 1_000);
+        send(1, 10_000, 0);
+
+        assertThat(readAll()).hasSizeBetween(100, 1_000);
+    }
+
+    @Test
+    void aFloodHasOnlyAFewTurnsBeforeAnotherPeer() {
+        send(1, 100, 0);
+        send(2, 1, 0);
+
+        assertThat(readAll()).hasSize(101);
+        assertThat(read.indexOf(2)).isEqualTo(PeerTaskQueue.MAX_TURNS);
+    }
+
+    @Test
+    void aPeerThatHasGoneKeepsOnlyItsTurns() {
+        send(1, 100, 0);
+        backlog.disconnected(peer(1));
+
+        assertThat(readAll()).hasSize(PeerTaskQueue.MAX_TURNS);
     }
 }
