@@ -12,8 +12,9 @@ import org.tallystick.model.Hash;
  *
  * @param messages by their index; a state entry that no schema describes is empty and keeps its index, so that all nodes count
  *     alike
+ * @param bytesRead about the size of the transactions that were read to make the messages
  */
-record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messages) {
+record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messages, long bytesRead) {
     // Estimates of what the objects take beside their text.
     private static final long OVERHEAD_BYTES_PER_BLOCK = 200;
     private static final long OVERHEAD_BYTES_PER_MESSAGE = 100;

@@ -29,6 +29,9 @@ public final class EventFeed {
 
     private static final int MAX_BLOCKS_PER_PIECE = 32;
 
+    /** A piece also ends with the block that takes what it has looked at to this size, since other readers wait for its end. */
+    private static final long MAX_BYTES_EXAMINED = 512 << 10;
+
     // What it costs to write a piece to a socket, beside the time to make it.
     private static final double WRITE_MILLIS_PER_PIECE = 0.05;
     private static final double CHARS_WRITTEN_PER_MILLI = 256_000;
@@ -44,8 +47,19 @@ public final class EventFeed {
      * @param text ends with the id of {@code next}, even if it has no message
      * @param next the position after these messages
      * @param isWithheld whether it has no message because its payer has no budget
+     * @param isFull whether a limit of size has ended it before the last final block
      */
-    public record StreamPiece(String text, ChainPosition next, boolean isWithheld) {}
+    public record StreamPiece(String text, ChainPosition next, boolean isWithheld, boolean isFull) {}
+
+    /** A piece that is being made. */
+    private static final class Draft {
+        final StringBuilder text = new StringBuilder();
+        long bytesExamined;
+
+        boolean isFull() {
+            return text.length() >= FULL_PIECE_CHARS || bytesExamined >= MAX_BYTES_EXAMINED;
+        }
+    }
 
     public EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets, CacheShares caches) {
         this.ledger = ledger;
@@ -73,7 +87,7 @@ public final class EventFeed {
     public boolean isFollowedByMore(StreamPiece piece) {
         boolean isFarBehind =
                 piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
-        return !piece.isWithheld() && (isFarBehind || piece.text().length() >= FULL_PIECE_CHARS);
+        return !piece.isWithheld() && (isFarBehind || piece.isFull());
     }
 
     /**
@@ -92,26 +106,28 @@ public final class EventFeed {
         boolean isRightAfterHead = from.index() == 0 && from.seenHeight() == head.height();
         ChainPosition next = isRightAfterHead ? ChainPosition.after(head) : from;
 
-        StringBuilder text = new StringBuilder();
+        Draft draft = new Draft();
         boolean hasBudget = budgets.allows(payer);
         if (hasBudget) {
-            next = appendBlocks(stream, next, head.height(), text);
-            budgets.charge(payer, WRITE_MILLIS_PER_PIECE + text.length() / CHARS_WRITTEN_PER_MILLI);
+            next = appendBlocks(stream, next, head.height(), draft);
+            budgets.charge(payer, WRITE_MILLIS_PER_PIECE + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
         }
-        text.append("id: " + next + "\n\n"); // moves the client's position past what its filter left out
-        return new StreamPiece(text.toString(), next, !hasBudget);
+        boolean isFull = draft.isFull() && next.height() <= head.height();
+        draft.text.append("id: " + next + "\n\n"); // moves the client's position past what its filter left out
+        return new StreamPiece(draft.text.toString(), next, !hasBudget, isFull);
     }
 
     /** Appends the messages of blocks until the piece is full; returns the position after them. */
-    private ChainPosition appendBlocks(EventStream stream, ChainPosition from, long headHeight, StringBuilder text) {
+    private ChainPosition appendBlocks(EventStream stream, ChainPosition from, long headHeight, Draft draft) {
         long lastHeight = Math.min(headHeight, from.height() + MAX_BLOCKS_PER_PIECE - 1);
         ChainPosition next = from;
-        while (next.height() <= lastHeight && text.length() < FULL_PIECE_CHARS) {
+        while (next.height() <= lastHeight && !draft.isFull()) {
             Optional<BlockMessages> block = cache.get(stream.kind(), next.height());
             if (block.isEmpty()) {
                 break;
             }
-            next = appendBlock(stream, block.get(), next, text);
+            next = appendBlock(stream, block.get(), next, draft.text);
+            draft.bytesExamined += block.get().bytesRead() + block.get().estimatedBytes();
         }
         return next;
     }

@@ -29,6 +29,9 @@ final class MessageCache {
     private static final Comparator<LedgerState.StateEntry> BY_KEY =
             Comparator.comparing(LedgerState.StateEntry::contract).thenComparing(LedgerState.StateEntry::key);
 
+    /** About what a transaction has besides, with its signature. */
+    private static final long BYTES_BESIDE_A_CALL = 200;
+
     private final Ledger ledger;
     private final DocumentMaker documents;
     private final CacheShares.CacheShare share;
@@ -128,7 +131,7 @@ final class MessageCache {
                 .sorted(BY_KEY)
                 .map(entry -> documents.tableRow(entry, height).map(StreamMessage::of))
                 .toList();
-        return Optional.of(new BlockMessages(changes.parent(), changes.block().hash(), messages));
+        return Optional.of(new BlockMessages(changes.parent(), changes.block().hash(), messages, 0));
     }
 
     private BlockMessages fromBlock(StreamKind kind, long height) {
@@ -136,7 +139,11 @@ final class MessageCache {
         List<Optional<StreamMessage>> messages = kind == StreamKind.BLOCKS
                 ? List.of(Optional.of(StreamMessage.of(documents.blockLine(block))))
                 : eventsOf(block);
-        return new BlockMessages(block.block().header().parent(), block.hash(), messages);
+        long bytesRead = block.block().transactions().stream()
+                .mapToLong(transaction ->
+                        BYTES_BESIDE_A_CALL + transaction.body().call().size())
+                .sum();
+        return new BlockMessages(block.block().header().parent(), block.hash(), messages, bytesRead);
     }
 
     private List<Optional<StreamMessage>> eventsOf(FinalBlock block) {

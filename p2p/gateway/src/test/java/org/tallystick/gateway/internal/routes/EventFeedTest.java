@@ -112,6 +112,27 @@ class EventFeedTest {
     }
 
     @Test
+    void aFilterThatMatchesNothingReadsFewLargeBlocksInOneTurn(@TempDir Path directory) {
+        try (Ledger busy = Town.node(directory).open()) {
+            IntStream.range(0, 100)
+                    .mapToObj(order -> busy.account(Town.FAMILY).call(Town.grant(order, 1, "x".repeat(3_000))))
+                    .toList()
+                    .forEach(call -> call.join().resultOrThrow());
+            Town.call(busy, Town.grant(100, 1, "small"));
+            EventFeed busyFeed = new EventFeed(busy, runtime, budgets, CacheShares.alone());
+            EventStream silent = new EventStream(
+                    StreamKind.EVENTS, Optional.of("token"), Optional.empty(), ChainPosition.startOf(1));
+
+            CompletableFuture<StreamPiece> piece =
+                    busyFeed.nextPiece(silent, silent.from(), TestRequests.anonymous(TestRequests.get("/")));
+            runtime.runTasks();
+
+            assertThat(piece.join().next().height()).isBetween(2L, busy.head().height());
+            assertThat(busyFeed.isFollowedByMore(piece.join())).isTrue();
+        }
+    }
+
+    @Test
     void aBareHeightAfterTheLastBlockGainsThatBlocksHash() {
         ChainPosition bare = ChainPosition.startOf(ledger.head().height() + 1);
 
@@ -127,7 +148,8 @@ class EventFeedTest {
         budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
 
         assertThat(feed.hasNews(start, TestRequests.CLIENT)).isFalse();
-        assertThat(ask(all(StreamKind.BLOCKS, start)).join()).isEqualTo(new StreamPiece("id: 1\n\n", start, true));
+        assertThat(ask(all(StreamKind.BLOCKS, start)).join())
+                .isEqualTo(new StreamPiece("id: 1\n\n", start, true, false));
     }
 
     @Test
