@@ -987,6 +987,7 @@
                       <exclude>org.tallystick.consensus.internal</exclude>
                       <exclude>org.tallystick.gateway.internal</exclude>
                       <exclude>org.tallystick.node.internal</exclude>
+                      <exclude>org.tallystick.storage.internal</exclude>
                       <exclude>org.tallystick.node.cli</exclude>
                     </excludes>
                   </parameter>

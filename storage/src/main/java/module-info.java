@@ -1,10 +1,12 @@
 /** Blocks, state and votes in RocksDB, and the encrypted files of attachments. */
-@SuppressWarnings("requires-automatic") // RocksDB has no descriptor
+@SuppressWarnings({"module", "requires-automatic"}) // the node is built later; RocksDB has no descriptor
 module org.tallystick.storage {
     requires transitive org.tallystick.core;
     requires org.slf4j;
     requires rocksdbjni;
 
     exports org.tallystick.storage.attachments;
+    exports org.tallystick.storage.internal to
+            org.tallystick.node;
     exports org.tallystick.storage.rocksdb;
 }

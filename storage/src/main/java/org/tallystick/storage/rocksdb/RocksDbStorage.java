@@ -15,6 +15,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.storage.internal.DirectoryLock;
 
 /**
  * Keeps a ledger in a directory: the ledger itself in a RocksDB under {@code db}, the vote journal in files under

@@ -19,6 +19,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.storage.internal.DirectoryLock;
 
 /**
  * A ledger in an open {@link Database}. Every call into native code holds the read lock, and closing takes the write

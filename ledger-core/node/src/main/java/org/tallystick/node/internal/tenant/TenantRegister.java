@@ -1,12 +1,9 @@
 package org.tallystick.node.internal.tenant;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -22,6 +19,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.storage.internal.DirectoryLock;
 
 /**
  * The records of all ledgers that a host has, has had, or has heard of: one file each, replaced in one step. One process at a time
@@ -35,7 +33,7 @@ public final class TenantRegister implements AutoCloseable {
     private static final String SUFFIX = ".json";
 
     private final Path directory;
-    private final FileChannel lock;
+    private final DirectoryLock lock;
     private final HostRef self;
     private final SpareFiles spares; // guarded by this
     private final Map<Hash, TenantRecord> byChain = new HashMap<>(); // guarded by this
@@ -44,7 +42,7 @@ public final class TenantRegister implements AutoCloseable {
     /** Records that could not be read, or whose last write may or may not have happened; with the reason. */
     private final Map<Hash, String> doubtful = new ConcurrentSkipListMap<>();
 
-    private TenantRegister(Path directory, FileChannel lock, HostRef self) {
+    private TenantRegister(Path directory, DirectoryLock lock, HostRef self) {
         this.directory = directory;
         this.lock = lock;
         this.self = self;
@@ -59,13 +57,8 @@ public final class TenantRegister implements AutoCloseable {
      */
     public static TenantRegister open(Path directory, String address) throws IOException {
         FileTrees.makeDirectory(directory);
-        FileChannel lock =
-                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        DirectoryLock lock = lock(directory);
         try {
-            if (!tryLock(lock)) {
-                throw new StorageException(
-                        StorageException.Kind.LOCKED, "another host runs in " + directory.getParent());
-            }
             TenantRegister register = new TenantRegister(directory, lock, new HostRef(idIn(directory), address));
             FileTrees.sync(directory); // a killed process may have left a record visible, but not yet durable
             for (String file : FileTrees.namesIn(directory)) {
@@ -81,11 +74,11 @@ public final class TenantRegister implements AutoCloseable {
         }
     }
 
-    private static boolean tryLock(FileChannel file) throws IOException {
+    private static DirectoryLock lock(Path directory) throws IOException {
         try {
-            return file.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
+            return DirectoryLock.acquire(directory);
+        } catch (StorageException e) {
+            throw new StorageException(e.kind(), "another host runs in " + directory.getParent(), e);
         }
     }
 
@@ -242,7 +235,7 @@ public final class TenantRegister implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         lock.close();
     }
 }

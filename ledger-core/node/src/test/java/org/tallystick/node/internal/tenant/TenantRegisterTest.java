@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +58,35 @@ class TenantRegisterTest {
                 assertThatThrownBy(() -> register.claim(tenant("delft", TWO), List.of(ONE.lossCode(own.chain()))));
                 assertThat(register.of(own.chain())).contains(own.in(stage));
             }
+        }
+    }
+
+    /** Exits with 0 if it can open a register. */
+    static final class OtherHost {
+        private OtherHost() {}
+
+        public static void main(String[] arguments) throws IOException {
+            TenantRegister.open(Path.of(arguments[0]), "").close();
+        }
+    }
+
+    /** As when a server starts the new version of an application before it has stopped the old one. */
+    @Test
+    void aSecondOpeningInTheSameProcessLetsNoOtherProcessIn() throws Exception {
+        try (TenantRegister register = open()) {
+            assertThatThrownBy(this::open).hasMessageContaining("another host runs");
+
+            Process other = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            OtherHost.class.getName(),
+                            directory.resolve("register").toString())
+                    .start();
+            assertThat(other.getErrorStream()).asString(StandardCharsets.UTF_8).contains("another host runs");
+            assertThat(other.waitFor()).isNotZero();
+            assertThat(register.problems()).isEmpty();
         }
     }
 

@@ -1,4 +1,4 @@
-package org.tallystick.storage.rocksdb;
+package org.tallystick.storage.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -31,7 +31,7 @@ import org.tallystick.spi.storage.StorageException;
  * The file lock decides between processes that start at the same time. Each owner creates a new socket file, so it also
  * shows whether the directory still belongs to this owner. Safe for use by several threads.
  */
-final class DirectoryLock implements AutoCloseable {
+public final class DirectoryLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
     /** Windows keeps a file lock until its own handle is closed. */
     private static final boolean NEEDS_SOCKET = File.separatorChar == '/';
@@ -57,7 +57,7 @@ final class DirectoryLock implements AutoCloseable {
      *
      * @throws StorageException of kind LOCKED when it has an owner, in this process or another
      */
-    static DirectoryLock acquire(Path directory) throws IOException {
+    public static DirectoryLock acquire(Path directory) throws IOException {
         if (directory.toString().getBytes(UTF_8).length <= MAX_PATH) {
             return acquire(directory, directory.resolve(SOCKET));
         }
@@ -140,7 +140,7 @@ final class DirectoryLock implements AutoCloseable {
     }
 
     /** Throws a {@link StorageException} of kind IO once the directory belongs to no or another owner. */
-    void requireHeld() {
+    public void requireHeld() {
         if (!isHeld()) {
             throw new StorageException(
                     StorageException.Kind.IO,
