@@ -204,7 +204,7 @@ class FormerAuthorityIT {
                     issue(branch);
                 }
                 assertThat(verify(1, branch, ProofRequest.block(branch.head().height()), "--checkpoint", file))
-                        .contains("NOT_FROM_HERE");
+                        .contains("NOT_FROM_HERE", "prove --since 1");
                 try (Ledger careful =
                                 fresh(cluster, 1, branch).checkpoint(checkpoint).open();
                         Ledger credulous = fresh(cluster, 2, branch).open();

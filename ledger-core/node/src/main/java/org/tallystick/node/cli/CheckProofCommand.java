@@ -180,7 +180,12 @@ final class CheckProofCommand {
         }
         VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
-            throw new ProvesNothing(rejected.reason().name(), rejected.message());
+            boolean mayBeOlder = rejected.reason() == VerificationResult.Reason.NOT_FROM_HERE && checkpointFile != null;
+            String advice = mayBeOlder
+                    ? "; if it is older than the checkpoint, ask for a new one that is made with prove --since "
+                            + client.trusted().config().epoch()
+                    : "";
+            throw new ProvesNothing(rejected.reason().name(), rejected.message() + advice);
         }
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
         Optional<AnchorVerdict> anchor = verifyAnchor(verified, parts.evidence());

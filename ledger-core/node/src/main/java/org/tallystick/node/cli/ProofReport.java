@@ -274,8 +274,9 @@ final class ProofReport {
         String anchor = fromGenesis ? "the genesis" : "the checkpoint at block " + trusted.height();
         int attestedSteps = proof.steps().size() - verified.recoveries().size();
         if (attestedSteps > 0) {
-            lines.add("The validators or their rules changed " + attestedSteps + " times since " + anchor
-                    + "; each change was attested by those before it.");
+            lines.add(
+                    "The validators or their rules changed " + (attestedSteps == 1 ? "once" : attestedSteps + " times")
+                            + " since " + anchor + "; each change was attested by those before it.");
         }
         if (genesis.governance().isPresent()) {
             lines.add("This trusts the validators of " + anchor + " and their successors. If some have left since,"
