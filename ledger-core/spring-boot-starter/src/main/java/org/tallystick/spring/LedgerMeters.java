@@ -59,7 +59,7 @@ abstract class LedgerMeters implements SmartLifecycle {
                     new ArrayList<>(ledger.operations().metrics().series());
             all.add(gauge(
                     "tallystick_listeners_failing",
-                    "Listeners whose last attempt failed",
+                    "Listeners whose last attempt failed, or hangs",
                     Map.of(),
                     listeners.failing().size()));
             return all;

@@ -91,7 +91,7 @@ final class ListenerRunner implements Runnable {
         while (!pause(POLL_MS)) {
             try {
                 if (ledger.health().isRunning()) { // before that, a new node does not know its first block
-                    cursor = positions.load(name, firstCursor());
+                    cursor = load();
                     Optional<Position> from = resume();
                     if (from.isPresent()) {
                         follow(from.get());
@@ -104,6 +104,10 @@ final class ListenerRunner implements Runnable {
                 pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
             }
         }
+    }
+
+    private Cursor load() {
+        return surroundings.warnings().watch(name, () -> positions.load(name, firstCursor()));
     }
 
     /** Where a new listener begins: at the first block that this node keeps. */
@@ -251,8 +255,7 @@ final class ListenerRunner implements Runnable {
 
     /** Notices a restored database while no event comes. */
     private boolean isCurrent(Position seen) {
-        Cursor stored = positions.load(name, firstCursor());
-        return stored.handled().equals(cursor.handled()) && isOnChain(seen);
+        return load().handled().equals(cursor.handled()) && isOnChain(seen);
     }
 
     private FinalBlock read(long height) {
@@ -291,7 +294,7 @@ final class ListenerRunner implements Runnable {
 
     /** Does work and moves the cursor in one transaction. Returns false, with nothing done, if the round must end. */
     private boolean advance(Cursor next, Runnable work) {
-        if (isStopping() || !positions.advance(name, cursor, next, work)) {
+        if (isStopping() || !surroundings.warnings().watch(name, () -> positions.advance(name, cursor, next, work))) {
             return false;
         }
         cursor = next;

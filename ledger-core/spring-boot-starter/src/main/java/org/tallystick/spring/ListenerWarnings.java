@@ -1,15 +1,42 @@
 package org.tallystick.spring;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 
 /** Puts the listeners that cannot go on into the node's own health. Safe for use by several threads. */
 final class ListenerWarnings implements LedgerService {
+    /** Longer than a pool waits for a connection, which ends in a failure with its own reason. */
+    private static final Duration LONGEST_STEP = Duration.ofMinutes(1);
+
     private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private final Map<String, Long> stepsBegun = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
+
+    ListenerWarnings() {
+        this(System::nanoTime);
+    }
+
+    ListenerWarnings(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Runs a step that depends on the host's code or database. One that hangs throws nothing, so its time shows it. */
+    <T> T watch(String listener, Supplier<T> step) {
+        long begun = nanoTime.getAsLong();
+        stepsBegun.put(listener, begun);
+        try {
+            return step.get();
+        } finally {
+            stepsBegun.remove(listener, begun);
+        }
+    }
 
     void report(String listener, String problem) {
         problems.put(listener, problem);
@@ -21,7 +48,14 @@ final class ListenerWarnings implements LedgerService {
 
     /** The problems by the listener's name. */
     Map<String, String> byListener() {
-        return new TreeMap<>(problems);
+        Map<String, String> all = new TreeMap<>(problems);
+        long now = nanoTime.getAsLong();
+        stepsBegun.forEach((listener, begun) -> {
+            if (now - begun > LONGEST_STEP.toNanos()) {
+                all.put(listener, "its method, its database or a lock there has held it for over a minute");
+            }
+        });
+        return all;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +43,8 @@ class ListenerRunnerTest {
     private static long heightOfFirstRing;
 
     private final Map<String, Cursor> cursors = new ConcurrentHashMap<>();
-    private final ListenerWarnings warnings = new ListenerWarnings();
+    private final AtomicLong nanoTime = new AtomicLong();
+    private final ListenerWarnings warnings = new ListenerWarnings(nanoTime::get);
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Diary diary = new Diary();
     private Optional<Thread> running = Optional.empty();
@@ -50,6 +52,7 @@ class ListenerRunnerTest {
     /** Each test takes one of these listeners. */
     static final class Diary {
         final List<String> lines = new CopyOnWriteArrayList<>();
+        final CountDownLatch released = new CountDownLatch(1);
 
         @LedgerEventListener(NAME)
         void note(Bell.Rung rung) {
@@ -71,6 +74,12 @@ class ListenerRunnerTest {
                 throw new IOException("a secret");
             }
             note(rung);
+        }
+
+        @LedgerEventListener(NAME)
+        void hang(Bell.Rung rung) throws InterruptedException {
+            note(rung);
+            released.await();
         }
 
         @LedgerEventListener(NAME)
@@ -102,6 +111,7 @@ class ListenerRunnerTest {
     @AfterEach
     void stop() throws InterruptedException {
         stopping.countDown();
+        diary.released.countDown();
         if (running.isPresent()) {
             running.get().join();
         }
@@ -154,6 +164,20 @@ class ListenerRunnerTest {
         assertThat(awaitWarning()).isEqualTo("IOException; see the log");
         assertThat(diary.lines).containsExactly("rung 1");
         assertThat(cursors.get(NAME).handled().height()).isEqualTo(heightOfFirstRing);
+    }
+
+    @Test
+    void aListenerThatHangsIsNamedAfterAMinuteUntilItGoesOn() {
+        start("hang");
+        awaitLines("rung 1");
+        assertThat(warnings.warnings()).isEmpty();
+
+        nanoTime.addAndGet(Duration.ofSeconds(61).toNanos());
+
+        assertThat(warnings.warnings()).singleElement().asString().contains(NAME, "over a minute");
+        diary.released.countDown();
+        awaitLines("rung 1", "rung 2", "rung 3");
+        assertThat(warnings.warnings()).isEmpty();
     }
 
     @Test
