@@ -120,10 +120,19 @@ final class DerivedRows {
             boolean repeatAll = sweep || !sql.exists(sql.prefixed(ErasureGuard.TABLE));
             erase(entries, repeatAll ? NO_HEIGHT : done.height(), newest);
         }
-        sql.commit();
+        commit(newest);
         done = mark;
         if (sweep) {
             runsUntilSweep = RUNS_BETWEEN_SWEEPS;
+        }
+    }
+
+    /** The node confirms a new erasure next, so no crash of the database may undo its steps. */
+    private void commit(long newest) throws SQLException {
+        if (newest == NO_HEIGHT) {
+            sql.commit();
+        } else {
+            sql.commitDurably();
         }
     }
 
@@ -141,7 +150,7 @@ final class DerivedRows {
     private void erase(SqlTable entries, long after, long newest) throws SQLException {
         Set<String> guarded = install(sql, references);
         tellGuards(entries, after);
-        sql.commit();
+        commit(newest);
         if (newest != NO_HEIGHT) {
             awaitWriters(newest);
         }

@@ -134,6 +134,18 @@ final class SqlSession implements AutoCloseable {
         connection.commit();
     }
 
+    /** Returns only when the commit is on the disk. H2, and PostgreSQL with {@code synchronous_commit} off, write it later. */
+    void commitDurably() throws SQLException {
+        if (postgres) {
+            execute("select set_config('synchronous_commit', 'local', true)"
+                    + " where current_setting('synchronous_commit') = 'off'");
+            commit();
+        } else {
+            commit();
+            execute("checkpoint sync");
+        }
+    }
+
     void rollback() throws SQLException {
         connection.rollback();
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -266,6 +267,31 @@ class H2ProjectionTest extends ProjectionContract {
                 assertThat(isConfirmed(ledger)).isFalse();
             }
         }
+    }
+
+    /** H2 writes its file some time after a commit. A copy of that file is what a killed process leaves. */
+    @Test
+    void aCrashBringsNoDerivedRowBackAfterAReceipt() throws Exception {
+        JdbcDataSource lazy = new JdbcDataSource();
+        lazy.setURL("jdbc:h2:" + directory.resolve("lazy") + ";WRITE_DELAY=600000;FILE_LOCK=NO");
+        InMemoryAttachments files = new InMemoryAttachments();
+        Town.sql(lazy, createChildren());
+        try (Ledger ledger = Town.node(directory)
+                .attachments(files, files)
+                .service(SqlProjection.into(lazy).erasing("children", "bill"))
+                .open()) {
+            Hash bill = deposit(ledger);
+            inStep(ledger);
+            Town.sql(lazy, "insert into children (bill) values ('" + bill + "'); checkpoint");
+
+            Town.decide(ledger, new Erase(List.of(bill)));
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            Files.copy(directory.resolve("lazy.mv.db"), directory.resolve("crashed.mv.db"));
+        }
+
+        JdbcDataSource crashed = new JdbcDataSource();
+        crashed.setURL("jdbc:h2:" + directory.resolve("crashed"));
+        assertThat(Town.sql(crashed, "select bill from children")).isEmpty();
     }
 
     @Test

@@ -196,6 +196,33 @@ class PostgresProjectionIT extends ProjectionContract {
     }
 
     @Test
+    void aCrashBringsNoDerivedRowBackAfterAReceiptWhereCommitsDoNotWait() throws Exception {
+        asAdministrator("alter system set wal_writer_delay = '10s'");
+        asAdministrator("select pg_reload_conf()");
+        PGSimpleDataSource hasty = source();
+        hasty.setOptions("-c synchronous_commit=off");
+        InMemoryAttachments files = new InMemoryAttachments();
+        sql(createChildren());
+        try (Ledger ledger = Town.node(directory)
+                .attachments(files, files)
+                .service(SqlProjection.into(hasty).erasing("children", "bill"))
+                .open()) {
+            Hash bill = deposit(ledger);
+            inStep(ledger);
+            sql("insert into children (bill) values ('" + bill + "')");
+
+            Town.decide(ledger, new Erase(List.of(bill)));
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            postgres.kill();
+        } finally {
+            postgres.start();
+        }
+
+        assertThat(sql("select bill from children")).isEmpty();
+        assertThat(sql("select commitment from ledger_erased")).hasSize(1);
+    }
+
+    @Test
     @EnabledIf(value = "hasPooler", disabledReason = "needs PgBouncer")
     void worksThroughAPoolerThatSharesOneConnectionByTransaction() throws Exception {
         PGSimpleDataSource pooled = postgres.pooler("earnest", "town");
