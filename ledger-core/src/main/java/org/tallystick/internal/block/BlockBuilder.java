@@ -54,6 +54,15 @@ public record BlockBuilder(
      */
     private static final double MS_FOR_A_BLOCK_OF_LEAD = 2_000;
 
+    /** The time since the parent counts in full up to this many milliseconds. */
+    private static final long QUICK_BLOCK_MS = 60;
+
+    /**
+     * What each further millisecond counts. With its full weight, on nodes that are short of processor time, a slow block
+     * would make the next one larger, and so slower still.
+     */
+    private static final double SLOW_WEIGHT = 1.0 / 32;
+
     /** The least lead, as a part of a block, so that fast blocks stay worth their fixed cost. */
     private static final double MIN_LEAD = 1.0 / 128;
 
@@ -80,7 +89,7 @@ public record BlockBuilder(
         Execution execution = new Execution(contracts.executing(parent), parent, timestamp);
         List<List<EncodedTransaction>> byPayer =
                 mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
-        double lead = Math.max(MIN_LEAD, (timestamp - parent.header().timestamp()) / MS_FOR_A_BLOCK_OF_LEAD);
+        double lead = leadAfter(timestamp - parent.header().timestamp());
         List<EncodedTransaction> picked = pick(
                 execution,
                 config.parameters(),
@@ -107,6 +116,12 @@ public record BlockBuilder(
                 engineFields);
         return Optional.of(new BlockState(
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(picked), picked, executed));
+    }
+
+    /** The part of a block by which one payer may lead the others, some milliseconds after the parent's timestamp. */
+    static double leadAfter(long millis) {
+        double counted = millis <= QUICK_BLOCK_MS ? millis : QUICK_BLOCK_MS + (millis - QUICK_BLOCK_MS) * SLOW_WEIGHT;
+        return Math.max(MIN_LEAD, counted / MS_FOR_A_BLOCK_OF_LEAD);
     }
 
     private Optional<PublicKey> proposer(ValidatorSet validators) {
