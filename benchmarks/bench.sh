@@ -49,6 +49,7 @@ terminal=false
 if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
     terminal=true
 fi
+compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/node/launch.sh") # the program's settings
 shared_archive=
 node_flags=
 log_level=off
@@ -60,7 +61,6 @@ case "${1:-} ${2:-}" in
     if [ -d "$fast" ]; then classpath="$fast/*"; fi
     if [ -f "$archive" ]; then shared_archive=-XX:SharedArchiveFile=$archive; fi
     # The nodes and the load get the compiler settings of the program, unless BENCH_JVM is set.
-    compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/node/launch.sh")
     if [ -z "${BENCH_JVM:-}" ]; then node_flags=-Dtallystick.node.flags=$compiler; fi
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
@@ -69,6 +69,7 @@ case "${1:-} ${2:-}" in
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory
 'lab '* | 'mutants '*) flags='-Xmx1500m -XX:+UseParallelGC' ;;
+'soak hostile') flags="-Xms2g -Xmx2g -XX:+UseParallelGC $huge_pages $compiler" ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
