@@ -13,12 +13,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Inbound links without a channel. Bounds their number and the TLS handshakes that begin in a second, each of which
  * costs about a millisecond of processor time, and shares both fairly between networks: first between the widest ones, then
  * between the narrower ones in each. The load of a network is its connections here, and those that began TLS and left lately.
- * I/O thread only.
+ * Wider networks are compared only by their use of what is being shared, places or handshakes. Otherwise one address could
+ * burden its neighbours in a way that never costs it a place or a turn itself. I/O thread only.
  */
 final class PendingConnections {
     private static final long MAX_REST_NANOS = 100_000_000;
@@ -51,15 +54,28 @@ final class PendingConnections {
         final Prefix prefix;
         final Origin wider; // null for the widest
         int load;
+        int connections; // the part of the load that is here
+        int handshakes; // the part of the load that has begun TLS
 
         Origin(Prefix prefix, Origin wider) {
             this.prefix = prefix;
             this.wider = wider;
         }
 
-        /** Orders networks by the load of the widest one that they are in, and then by that of each narrower one. */
-        long rank() {
-            return (wider == null ? 0 : wider.rank() << BITS) + Math.min(load, (1 << BITS) - 1);
+        /** Orders the narrowest networks by some use of the widest one that they are in, then of the next, then by their load. */
+        long rank(ToIntFunction<Origin> use) {
+            long ofWider = (capped(use.applyAsInt(wider.wider)) << BITS) + capped(use.applyAsInt(wider));
+            return (ofWider << BITS) + capped(load);
+        }
+
+        private static long capped(int count) {
+            return Math.min(count, (1 << BITS) - 1);
+        }
+
+        void forThisAndWider(Consumer<Origin> change) {
+            for (Origin network = this; network != null; network = network.wider) {
+                change.accept(network);
+            }
         }
     }
 
@@ -92,6 +108,7 @@ final class PendingConnections {
             network = origins.computeIfAbsent(
                     new Prefix(isIpv6, ByteBuffer.wrap(bytes, 0, length)), prefix -> new Origin(prefix, wider));
             network.load++;
+            network.connections++;
         }
         return network;
     }
@@ -110,10 +127,14 @@ final class PendingConnections {
     void remove(PeerLink connection) {
         waiting.remove(connection);
         Origin network = networks.remove(connection);
+        if (network == null) {
+            return;
+        }
+        network.forThisAndWider(each -> each.connections--);
         if (begun.remove(connection)) {
-            io.schedule(memory, () -> lighten(network));
+            io.schedule(memory, () -> network.forThisAndWider(this::forgetHandshake));
         } else {
-            lighten(network);
+            network.forThisAndWider(this::lighten);
         }
     }
 
@@ -124,9 +145,11 @@ final class PendingConnections {
         }
         busy = true;
         PeerLink next = Collections.min(
-                waiting, Comparator.comparingLong(link -> networks.get(link).rank()));
+                waiting, Comparator.comparingLong(link -> networks.get(link).rank(network -> network.handshakes)));
         waiting.remove(next);
-        begun.add(next);
+        if (begun.add(next)) {
+            networks.get(next).forThisAndWider(network -> network.handshakes++);
+        }
         // A slow machine gets more time, as a validator would wait behind all handshakes that it has not come to.
         Duration turn = Duration.ofSeconds(1).dividedBy(places);
         long due = io.now() + turn.toNanos();
@@ -153,7 +176,8 @@ final class PendingConnections {
             @SuppressWarnings("EnumOrdinal") // stages are in their order
             int progress = 2 * candidate.stage().ordinal() + Long.signum(candidate.bytesReceived());
             boolean hadItsChance = candidate.unusedFor(now) > CHANCE_NANOS;
-            long merit = (hadItsChance ? -1 : progress) - (entry.getValue().rank() << BITS);
+            long rank = entry.getValue().rank(network -> network.connections);
+            long merit = (hadItsChance ? -1 : progress) - (rank << BITS);
             if (merit < lowest) {
                 lowest = merit;
                 found = candidate;
@@ -162,11 +186,14 @@ final class PendingConnections {
         return found;
     }
 
-    private void lighten(Origin narrowest) {
-        for (Origin network = narrowest; network != null; network = network.wider) {
-            if (--network.load == 0) {
-                origins.remove(network.prefix);
-            }
+    private void forgetHandshake(Origin network) {
+        network.handshakes--;
+        lighten(network);
+    }
+
+    private void lighten(Origin network) {
+        if (--network.load == 0) {
+            origins.remove(network.prefix);
         }
     }
 }

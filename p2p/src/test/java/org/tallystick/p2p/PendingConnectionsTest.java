@@ -2,6 +2,7 @@ package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -9,8 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Strangers open many connections, each from another address, during the handshake of an honest node. */
 class PendingConnectionsTest {
     private static final String HONEST = "127.1.1.1";
+    private static final String NEIGHBOUR = "127.1.2.1";
+    private static final String FAR = "127.2.0.1";
     private static final String MANY_NETWORKS = "127.%d.0.1";
     private static final int HELLO_BYTES = 500;
+
+    /** Time enough for one more handshake to begin. */
+    private static final Duration TURN = Duration.ofMillis(200);
 
     private final PlayedPort port = new PlayedPort(TransportLimits.DEFAULT.withMaxHandshakes(8));
 
@@ -33,6 +39,34 @@ class PendingConnectionsTest {
         flood(pattern, HELLO_BYTES);
 
         assertThat(link.ended()).isFalse();
+    }
+
+    @Test
+    void handshakesThatANeighbourHasEndedDisplaceNoConnection() {
+        for (int i = 0; i < 20; i++) {
+            PeerLink earlier = port.connectFrom(NEIGHBOUR, HELLO_BYTES);
+            port.advance(TURN);
+            earlier.cut(null, "hung up");
+        }
+        PeerLink link = port.connectFrom(HONEST, HELLO_BYTES);
+
+        flood(FAR, 0);
+
+        assertThat(link.ended()).isFalse();
+    }
+
+    @Test
+    void silentConnectionsOfANeighbourDelayNoHandshake() {
+        port.connectFrom(FAR, HELLO_BYTES);
+        for (int i = 0; i < 4; i++) {
+            port.connectFrom(NEIGHBOUR, 0);
+        }
+        port.connectFrom(HONEST, HELLO_BYTES);
+        port.connectFrom(FAR, HELLO_BYTES);
+
+        port.advance(TURN.multipliedBy(2));
+
+        assertThat(port.handshakes).containsExactly(FAR, HONEST, FAR);
     }
 
     @Test

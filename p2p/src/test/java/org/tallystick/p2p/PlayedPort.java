@@ -54,6 +54,9 @@ final class PlayedPort {
     /** Hears the first ledger. */
     final RecordingListener listener = new RecordingListener();
 
+    /** The hosts of {@link #connectFrom} with which TLS has begun, in that order. */
+    final List<String> handshakes = new ArrayList<>();
+
     private final EmbeddedChannel thread = new EmbeddedChannel();
     private final InlineRuntime runtime = new InlineRuntime();
     private final Map<Hash, LedgerPeers> ledgers = new LinkedHashMap<>();
@@ -138,7 +141,10 @@ final class PlayedPort {
     /** A TCP connection from a host, which has sent some bytes and whose TLS never ends. */
     PeerLink connectFrom(String host, int bytes) {
         PeerLink link = new PeerLink(manager, runtime::nanoTime, null);
-        link.install(new EmbeddedChannel(), AddressBook.address(host, 9), ChannelInboundHandlerAdapter::new);
+        link.install(new EmbeddedChannel(), AddressBook.address(host, 9), () -> {
+            handshakes.add(host);
+            return new ChannelInboundHandlerAdapter();
+        });
         manager.onUnused(link);
         if (link.received(bytes) > 0) {
             link.onFirstBytes();
