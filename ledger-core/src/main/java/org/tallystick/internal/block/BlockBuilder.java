@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockShares.Resources;
 import org.tallystick.internal.brake.BrakeLimits;
@@ -33,6 +34,7 @@ import org.tallystick.model.ValidatorSet;
  * @param leaveOut receives transactions that this node cannot execute or that are not paid for, and the reason
  * @param keys the voting keys that it holds
  * @param nanoTime the node's clock
+ * @param intervalMillis the engine's fixed interval between blocks, or 0
  */
 public record BlockBuilder(
         Hash chainId,
@@ -42,7 +44,8 @@ public record BlockBuilder(
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime,
-        Probation probation) {
+        Probation probation,
+        ToIntFunction<Parameters> intervalMillis) {
     /** How many times a block's worth of transactions is looked at, as some stand in earlier blocks not yet final. */
     private static final int LOOK_AHEAD = 4;
 
@@ -54,7 +57,7 @@ public record BlockBuilder(
      */
     private static final double MS_FOR_A_BLOCK_OF_LEAD = 2_000;
 
-    /** The time since the parent counts in full up to this many milliseconds. */
+    /** The time since the parent counts in full up to this many milliseconds, or up to the engine's fixed interval. */
     private static final long QUICK_BLOCK_MS = 60;
 
     /**
@@ -89,7 +92,8 @@ public record BlockBuilder(
         Execution execution = new Execution(contracts.executing(parent), parent, timestamp);
         List<List<EncodedTransaction>> byPayer =
                 mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
-        double lead = leadAfter(timestamp - parent.header().timestamp());
+        double lead =
+                leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
         List<EncodedTransaction> picked = pick(
                 execution,
                 config.parameters(),
@@ -119,8 +123,9 @@ public record BlockBuilder(
     }
 
     /** The part of a block by which one payer may lead the others, some milliseconds after the parent's timestamp. */
-    static double leadAfter(long millis) {
-        double counted = millis <= QUICK_BLOCK_MS ? millis : QUICK_BLOCK_MS + (millis - QUICK_BLOCK_MS) * SLOW_WEIGHT;
+    static double leadAfter(long millis, int intervalMillis) {
+        long inFull = Math.max(QUICK_BLOCK_MS, intervalMillis);
+        double counted = millis <= inFull ? millis : inFull + (millis - inFull) * SLOW_WEIGHT;
         return Math.max(MIN_LEAD, counted / MS_FOR_A_BLOCK_OF_LEAD);
     }
 

@@ -2,7 +2,6 @@ package org.tallystick.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -64,7 +63,6 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -225,8 +223,6 @@ public final class NodeFactory {
 
     private void processBlocks() {
         ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
-        Set<PublicKey> keys =
-                config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet());
         processor = new BlockProcessor(
                 clock,
                 ledgerThread,
@@ -242,9 +238,10 @@ public final class NodeFactory {
                         mempool,
                         admission::leaveOut,
                         self,
-                        keys,
+                        config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
-                        new Probation()),
+                        new Probation(),
+                        config.engine()::blockIntervalMillis),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 owner.meters().execution);

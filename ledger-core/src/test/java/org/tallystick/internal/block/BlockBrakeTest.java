@@ -189,7 +189,8 @@ class BlockBrakeTest {
                 null,
                 Set.of(),
                 () -> 0,
-                new Probation());
+                new Probation(),
+                parameters -> 0);
 
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
             builder.tryOut(FinalChain.open(store, genesis).head(), 0, List.of(endless));
