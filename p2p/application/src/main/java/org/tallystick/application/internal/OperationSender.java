@@ -20,6 +20,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.internal.http.TimedExchange;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
@@ -65,8 +66,8 @@ public final class OperationSender {
 
     private static <T> T until(String what, Duration patience, Supplier<Optional<T>> attempt) {
         long pause = FIRST_PAUSE.toNanos();
-        long began = System.nanoTime();
-        while (System.nanoTime() - began < patience.toNanos()
+        long began = SystemRuntime.CLOCK.millis();
+        while (SystemRuntime.CLOCK.millis() - began < patience.toMillis()
                 && !Thread.currentThread().isInterrupted()) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
