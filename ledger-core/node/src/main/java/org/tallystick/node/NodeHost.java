@@ -294,7 +294,7 @@ public final class NodeHost implements AutoCloseable {
     public void configure(String name, Map<String, String> own) {
         admission.check(name, own);
         tenants.change(name, slot -> {
-            recordOf(name);
+            tenants.files().requirePresent(recordOf(name)); // or the new file would pass for the tenant
             Optional<Map<String, String>> working = slot.open().map(open -> configuration(name));
             try {
                 reopenWith(slot, own);

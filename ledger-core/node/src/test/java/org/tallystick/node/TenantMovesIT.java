@@ -173,6 +173,7 @@ class TenantMovesIT {
         assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
         Files.createDirectory(mountPoint);
         assertThatThrownBy(() -> one.host.resume("away")); // an attempt to open it must leave no file there
+        assertThatThrownBy(() -> one.host.configure("away", Map.of())).hasMessageContaining("mount its volume");
         assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
 
         Files.createFile(mountPoint.resolve("lost"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,6 +127,40 @@ class TenantMovesTest {
         assertThat(tenant().generation()).as("above that of both hosts").isEqualTo(8);
         assertThat(directory.resolve("received/store/votes")).hasContent("cast");
         assertThat(votes).doesNotExist();
+    }
+
+    @Test
+    void anEmptyMountPointIsNotOfferedInPlaceOfTheTenant() throws IOException {
+        TenantRecord before = tenant();
+        String address = receiver("other", ACCEPTED, Answer.of(Verdict.SEND, ""));
+        unmount();
+
+        assertThatThrownBy(() -> move(address)).hasMessageContaining("mount its volume");
+
+        assertThat(asked).isEmpty();
+        assertThat(tenant()).isEqualTo(before);
+    }
+
+    @Test
+    void aLeavingTenantWaitsForItsVolume() throws IOException {
+        register.put(tenant().in(
+                        Stage.LEAVING, 3, new HostRef("other", receiver("other", Answer.of(Verdict.SEND, "")))));
+        Path volume = unmount();
+
+        assertThatThrownBy(this::handOver).hasMessageContaining("mount its volume");
+        assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
+
+        Files.move(volume, moves.tenants().files().of(NAME), StandardCopyOption.REPLACE_EXISTING);
+        handOver();
+        assertThat(directory.resolve("received/store/votes")).hasContent("cast");
+    }
+
+    /** Leaves an empty directory in the tenant's place, and returns where its files are now. */
+    private Path unmount() throws IOException {
+        Path mountPoint = moves.tenants().files().of(NAME);
+        Path volume = Files.move(mountPoint, directory.resolve("volume"));
+        Files.createDirectory(mountPoint);
+        return volume;
     }
 
     @Test

@@ -156,7 +156,7 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would outlive their removal. */
+    /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would stay behind there. */
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
         if (Files.notExists(draftOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
