@@ -22,7 +22,7 @@ public interface Projection extends LedgerService {
      *     of the copy counts only if the node has one with the same hash
      * @param time for how long it has lacked the first of them, or has failed
      * @param problem the last error, if the last attempt failed
-     * @param skippedBlocks blocks whose events it will never have, as the node did not keep them
+     * @param skippedBlocks blocks whose events it lacks, as the node does not keep them
      */
     record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) implements Health.Warning {
         @Override

@@ -58,6 +58,9 @@ final class SqlPosition {
     /** A block whose events the database has. */
     record LoggedBlock(long height, Hash hash) {}
 
+    /** Blocks in a row whose events the database lacks; both ends count. */
+    record Gap(long first, long last) {}
+
     SqlPosition(SqlSession sql, Ledger ledger) {
         this.sql = sql;
         this.ledger = ledger;
@@ -131,6 +134,29 @@ final class SqlPosition {
 
     void unlogAbove(long height) throws SQLException {
         sql.execute("delete from " + sql.prefixed(BLOCKS) + " where block_height > ?", height);
+    }
+
+    /** The lowest gap among the blocks from one height to another. */
+    Optional<Gap> firstGap(long from, long to) throws SQLException {
+        String blocks = sql.prefixed(BLOCKS);
+        String afterLogged = "select b.block_height + 1 from " + blocks + " b where b.block_height >= ?"
+                + " and not exists (select 1 from " + blocks + " n where n.block_height = b.block_height + 1)"
+                + " order by b.block_height limit 1";
+        long first = loggedFrom(from).equals(Optional.of(from))
+                ? sql.queryFirst(afterLogged, row -> row.getLong(1), from).orElseThrow()
+                : from;
+        return first > to
+                ? Optional.empty()
+                : Optional.of(new Gap(first, Math.min(to, loggedFrom(first).orElse(Long.MAX_VALUE) - 1)));
+    }
+
+    /** The height of the first logged block at or above a height. */
+    private Optional<Long> loggedFrom(long height) throws SQLException {
+        return sql.queryFirst(
+                "select block_height from " + sql.prefixed(BLOCKS)
+                        + " where block_height >= ? order by block_height limit 1",
+                row -> row.getLong(1),
+                height);
     }
 
     /** Whether this node has the block of a mark. */

@@ -31,6 +31,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
+import org.tallystick.projection.SqlPosition.Gap;
 import org.tallystick.projection.SqlPosition.LoggedBlock;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.ContractSchema;
@@ -58,6 +59,9 @@ final class SqlWriter {
     private RowWriter rows; // of the transaction under way
     private long rejectedBefore;
     private int stepsUntilRetry;
+    private long noGapFrom; // the logs had every block from here on, while they lacked skippedThen blocks
+    private long skippedThen;
+    private boolean hasRewritten;
     private boolean warnedOfUnknownEntries;
 
     /**
@@ -163,7 +167,29 @@ final class SqlWriter {
             rows.retryRejected();
             stepsUntilRetry = STEPS_BETWEEN_RETRIES;
         }
-        return writeEvents(writeState(from), head);
+        return writeEvents(writeState(writeSkipped(from)), head);
+    }
+
+    /** A node can get old blocks back, from a backup or from the damaged store that it has replaced. */
+    private Mark writeSkipped(Mark mark) throws SQLException {
+        long firstKept = Math.max(1, ledger.chain().firstKept());
+        if (mark.skipped() == 0 || (firstKept >= noGapFrom && mark.skipped() == skippedThen)) {
+            return mark;
+        }
+        Optional<Gap> gap = position.firstGap(firstKept, mark.events());
+        if (gap.isEmpty() && firstKept == 1 && !hasRewritten) {
+            hasRewritten = true; // once, or a pruning node that shares the database could make it go on for ever
+            return mark.withEvents(0, 0); // after a dropped table or a rebuild, no hash shows what is missing
+        } else if (gap.isEmpty()) {
+            noGapFrom = firstKept;
+            skippedThen = mark.skipped();
+            return mark;
+        }
+        long before = gap.get().first() - 1;
+        Mark filled =
+                writeEvents(mark.withEvents(before, mark.skipped()), gap.get().last());
+        long passed = filled.events() - before; // those that were pruned meanwhile have been counted once more
+        return mark.withEvents(mark.events(), Math.max(0, filled.skipped() - passed));
     }
 
     /** Removes the events of lost blocks, and reads the state again. */

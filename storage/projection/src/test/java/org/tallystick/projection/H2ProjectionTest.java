@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
@@ -38,12 +40,18 @@ class H2ProjectionTest extends ProjectionContract {
     }
 
     @Test
-    void eventsOfPrunedBlocksAreReportedAsSkipped() throws Exception {
+    void eventsOfPrunedBlocksAreReportedAsSkippedUntilTheNodeHasThemAgain() throws Exception {
+        Path backup = directory.resolve("backup");
+        Genesis genesis;
         long calls = 0;
         try (Ledger ledger =
                 Town.node(directory).retention(Retention.ofBlocks(256)).open()) {
-            while (ledger.chain().firstKept() < 2 && calls < 2_000) {
+            genesis = ledger.genesis();
+            while (ledger.chain().firstKept() < 4 && calls < 2_000) {
                 Town.call(ledger, Town.grant(calls++, 1, ""));
+                if (calls == 10) {
+                    ledger.operations().backup(backup).join();
+                }
             }
         }
         try (Ledger ledger = open()) {
@@ -52,6 +60,12 @@ class H2ProjectionTest extends ProjectionContract {
             assertThat(sql("select 1 from ledger_grants_given")).hasSize((int) calls);
             assertThat(sql("select min(block_height) from ledger_grants_given_events"))
                     .containsExactly("" + (skipped + 1));
+        }
+        SqlProjection lists = SqlProjection.into(source());
+        try (Ledger ledger = Town.node(restore(backup, genesis)).service(lists).open()) {
+            inStep(ledger);
+            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+            assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(10);
         }
     }
 

@@ -174,6 +174,34 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
     }
 
     @Test
+    void gapsInTheLogsAreFilledFromTheBlocksThatTheNodeHas() throws Exception {
+        try (Ledger ledger = open()) {
+            IntStream.range(0, 6).forEach(order -> call(ledger, grant(order, 1, "")));
+            inStep(ledger);
+        }
+        String inGaps = " where block_height in (1, 3, 4, (select events_height from ledger_position))";
+        sql("delete from ledger_grants_given_events" + inGaps);
+        sql("delete from ledger_blocks" + inGaps);
+        sql("update ledger_position set skipped_blocks = 4");
+        sql("delete from ledger_grants_given_events where block_height = 2"); // as an operator may, to make room
+
+        try (Ledger ledger = open()) {
+            Projection lists = inStep(ledger);
+            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+        }
+
+        assertThat(sql("select block_height from ledger_grants_given_events order by row_key"))
+                .containsExactly("1", "3", "4", "5", "6");
+
+        sql("update ledger_position set skipped_blocks = 1"); // a count without a gap among the hashes
+        try (Ledger ledger = open()) {
+            Projection lists = inStep(ledger);
+            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+        }
+        assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(6);
+    }
+
+    @Test
     void aFailureBetweenRowsLeavesNoneOfThemAndDelaysNoBlock() throws Exception {
         try (Ledger ledger = open()) {
             inStep(ledger);
@@ -282,7 +310,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
     }
 
     /** Replaces the node's store by a backup; its attachments stay. */
-    private Path restore(Path backup, Genesis genesis) {
+    Path restore(Path backup, Genesis genesis) {
         Path restored = directory.resolve("restored");
         LedgerStores.restore(backup, RocksDbStorage.at(restored.resolve("store")), genesis);
         return restored;
