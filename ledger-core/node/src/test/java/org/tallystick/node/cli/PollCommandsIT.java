@@ -15,17 +15,22 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -42,6 +47,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -115,7 +121,40 @@ class PollCommandsIT {
             assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
             onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
             onlyAProofShowsThatThePollIsVoid(poll, settings.path(Setting.GENESIS));
+            aVoterFollowsARecoveryOnlyByItsId(vote + ballot(), received);
         }
+    }
+
+    private void aVoterFollowsARecoveryOnlyByItsId(String lookUp, String received) {
+        // A trustee's late call can overtake the statement.
+        Hash id = await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(this::recover, Objects::nonNull);
+        node.ledger()
+                .account(governors.get("delft"))
+                .call(new GovernanceContract.Withdraw())
+                .join();
+
+        assertThat(here(lookUp, Exit.NOT_READY)).contains("no ballot was sent", "recovery");
+        here(lookUp + " --accept-recovery " + Hash.ZERO.toHex(), Exit.NOT_READY);
+        assertThat(here(lookUp + " --accept-recovery " + id.toHex(), Exit.OK)).endsWith(received);
+    }
+
+    /** Has all governors name the same validator again, and returns the id of that recovery. */
+    private Hash recover() {
+        Ledger ledger = node.ledger();
+        BlockRef head = ledger.head();
+        RecoveryStatement statement = new RecoveryStatement(
+                head.height(),
+                head.hash(),
+                head.timestamp().toEpochMilli() + 1,
+                ledger.config().next(ledger.config().validators().validators()));
+        List<TransactionSignature> signatures = governors.values().stream()
+                .map(key -> RecoveryCertificate.sign(statement, ledger.chainId(), key))
+                .toList();
+        ledger.governance()
+                .recover(RecoveryCertificate.of(statement, signatures))
+                .join()
+                .resultOrThrow();
+        return statement.id(ledger.chainId());
     }
 
     /** For this voter the relay's validator is a former one, which could prove a poll with an election key of its own. */
