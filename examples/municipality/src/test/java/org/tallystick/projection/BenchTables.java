@@ -38,6 +38,9 @@ public final class BenchTables {
 
         /** A contract's events of one name. */
         List<Row> events(String contract, String name);
+
+        /** The number of blocks that the logs lack. */
+        long skippedBlocks();
     }
 
     /** Reads from the database. */
@@ -55,6 +58,13 @@ public final class BenchTables {
         try {
             if (session == null) {
                 session = new SqlSession(DriverManager.getConnection("jdbc:h2:mem:"), PREFIX, 0);
+            }
+            if (sql.contains(PREFIX + SqlPosition.TABLE)) {
+                prepare("access", origin); // any contract brings the projection's own tables
+                session.execute(
+                        "merge into " + PREFIX + SqlPosition.TABLE + " values (1, '', 0, '', 0, ?, false)",
+                        origin.skippedBlocks());
+                session.commit();
             }
             Matcher named = TABLE.matcher(sql);
             while (named.find()) {

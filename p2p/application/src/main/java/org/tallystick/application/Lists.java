@@ -19,6 +19,7 @@ public interface Lists {
 
     /**
      * Runs a query once the tables have every block that the node has now. Blocks for up to 10 seconds for that, and 30 for the query.
+     * The logs lack the events of blocks that the node does not keep; health then warns, and {@code ledger_position} counts them.
      *
      * @param sql that H2 and PostgreSQL both understand
      * @param arguments for its question marks: texts, numbers, booleans, enums, {@code Hash}, {@code AccountId}, {@code Amount},

@@ -68,6 +68,7 @@ public final class KitFixture implements AutoCloseable {
     private final AtomicLong shiftMillis = new AtomicLong();
     private final AtomicInteger keys = new AtomicInteger();
     private final Map<Integer, SqlProjection> projections = new HashMap<>();
+    private long snapshotAbove = 1_000;
     private int holderCount = Integer.MAX_VALUE;
     private Function<Path, SqlProjection> database = SqlProjection::embedded;
 
@@ -94,6 +95,12 @@ public final class KitFixture implements AutoCloseable {
     /** Uses another database than H2 in the node's directory, from the next start on. */
     public KitFixture database(Function<Path, SqlProjection> projection) {
         database = projection;
+        return this;
+    }
+
+    /** Has an empty node begin with a snapshot, however short the ledger is, from the next start on. */
+    public KitFixture withSnapshots() {
+        snapshotAbove = 1;
         return this;
     }
 
@@ -177,7 +184,10 @@ public final class KitFixture implements AutoCloseable {
                 "", Map.of(Setting.DIRECTORY, cluster.directory(node).toString()));
         Application application = applications.get();
         cluster.start(node, builder -> {
-            builder.clock(clock()).holdFor(AttachmentRecords.EVERY_ORGANISATION).service(projection);
+            builder.snapshotSyncAbove(snapshotAbove)
+                    .clock(clock())
+                    .holdFor(AttachmentRecords.EVERY_ORGANISATION)
+                    .service(projection);
             application.configure(new NodeApplication.Setup(
                     settings, valuesOf(node, application), builder, Optional.of(gateway), Optional.of(projection)));
             return builder.service(gateway);

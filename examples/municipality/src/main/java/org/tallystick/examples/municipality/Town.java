@@ -89,6 +89,12 @@ public final class Town {
         return kit.organisation().equals(kit.responsible());
     }
 
+    /** Refuses if the logs lack the events of some blocks, as at a node that began with a snapshot. */
+    public void requireAllEvents() {
+        String gaps = "select skipped_blocks from ledger_position where skipped_blocks > 0";
+        Operation.require(kit.lists().select(gaps, row -> row.getLong(1)).isEmpty(), "EventsMissing");
+    }
+
     /**
      * The key that co-signs the payments of PIN cards, and from which PINs follow. It has no role.
      *

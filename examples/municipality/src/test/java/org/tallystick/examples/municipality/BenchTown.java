@@ -228,6 +228,11 @@ public final class BenchTown {
         kit.loseSecrets();
     }
 
+    /** Takes all events so far from the lists, as at a node that begins with a snapshot. */
+    public void skipEvents() {
+        ledger.skipEvents();
+    }
+
     /** Acts as the service, past all operations. */
     public Clerk clerk() {
         return service.clerk();

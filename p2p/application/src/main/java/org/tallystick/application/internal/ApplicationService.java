@@ -204,7 +204,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .filter(index -> index.behind() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
         Stream<String> failing = chores.stream().flatMap(chore -> chore.warning().stream());
-        return Stream.concat(Stream.concat(failing, building), blueprint.presentWarnings().stream())
+        return Stream.of(failing, building, kit.lists().warning().stream(), blueprint.presentWarnings().stream())
+                .flatMap(Function.identity())
                 .toList();
     }
 

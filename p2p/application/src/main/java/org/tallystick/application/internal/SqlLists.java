@@ -81,6 +81,17 @@ record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections datab
         throw new LedgerBusyException("the lists are behind the ledger");
     }
 
+    /** An application's figures and histories can rest on the logs of events. */
+    Optional<String> warning() {
+        long skipped = projection.lag().skippedBlocks();
+        return skipped == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "The application's lists lack the events of " + skipped
+                                + " blocks that this node does not keep,"
+                                + " so histories and totals can be incomplete. Restore a backup of a node that has all blocks.");
+    }
+
     /** The name of a table of the projection, such as {@code approvals_orders}, with its prefix. */
     String table(String name) {
         return projection.prefix() + name;

@@ -1,6 +1,8 @@
 package org.tallystick.examples.municipality.audit;
 
+import java.util.function.Function;
 import org.tallystick.application.Application;
+import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountChanges;
@@ -23,16 +25,25 @@ public final class AuditPart {
         addIndexes(application);
         SchemeLines lines = new SchemeLines(town);
         PayoutTrails payouts = new PayoutTrails(town);
-        application.read(ListFindings.class, Town.AUDITORS, (asked, request) -> new FindingList(town).page(asked));
-        application.read(ShowBooks.class, Town.AUDITORS, (asked, request) -> lines.books(asked.scheme()));
-        application.read(DivideTotal.class, Town.AUDITORS, (asked, request) -> lines.divide(asked));
-        application.read(ListLines.class, Town.AUDITORS, (asked, request) -> lines.list(asked));
-        application.read(ListPeriodTotals.class, Town.AUDITORS, (asked, request) -> payouts.periods(asked.before()));
-        application.read(ListAuditedPayouts.class, Town.AUDITORS, (asked, request) -> payouts.list(asked));
-        application.read(
-                ListAccountChanges.class, Town.AUDITORS, (asked, request) -> new AccountChanges(town).list(asked));
-        application.read(
-                WhoErased.class, Town.AUDITORS, (asked, request) -> new FamilyTrails(town).whoErased(asked.numbers()));
+        Reads reads = new Reads(town, application);
+        reads.add(ListFindings.class, asked -> new FindingList(town).page(asked));
+        reads.add(ShowBooks.class, asked -> lines.books(asked.scheme()));
+        reads.add(DivideTotal.class, lines::divide);
+        reads.add(ListLines.class, lines::list);
+        reads.add(ListPeriodTotals.class, asked -> payouts.periods(asked.before()));
+        reads.add(ListAuditedPayouts.class, payouts::list);
+        reads.add(ListAccountChanges.class, asked -> new AccountChanges(town).list(asked));
+        reads.add(WhoErased.class, asked -> new FamilyTrails(town).whoErased(asked.numbers()));
+    }
+
+    /** Registers operations that answer only from whole logs: a missing event would look like nothing to find. */
+    private record Reads(Town town, Application.Definition application) {
+        <R, O extends Operation.Read<R>> void add(Class<O> type, Function<O, R> answer) {
+            application.read(type, Town.AUDITORS, (asked, request) -> {
+                town.requireAllEvents();
+                return answer.apply(asked);
+            });
+        }
     }
 
     /** An event belongs to an order if its transaction has a step of that, which is why queries join on transactions. */

@@ -94,6 +94,7 @@ record ShopMovements(Town town) {
     MovementsPage list(AccountId shop, ListMovements wish) {
         ShopSales.requirePeriod(wish.first(), wish.last());
         Operation.require(wish.skip() >= 0, "OutOfRange");
+        town.requireAllEvents();
         Instant from = Town.startOf(wish.first());
         Lists lists = town.kit().lists();
         long opening = lists.select(

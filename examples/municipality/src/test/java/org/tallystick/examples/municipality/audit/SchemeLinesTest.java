@@ -19,6 +19,7 @@ import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.audit.AuditOperations.BookLine;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
 import org.tallystick.examples.municipality.audit.AuditOperations.LinePage;
+import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListLines;
 import org.tallystick.examples.municipality.audit.AuditOperations.Party;
 import org.tallystick.examples.municipality.audit.AuditOperations.Posting;
@@ -68,6 +69,16 @@ class SchemeLinesTest {
         assertThat(books).isEqualTo(new SchemeBooks(30_000, 1_200, 26_200, 0, 0, 0, 5_000, 0, 0));
         assertThat(books.difference()).isZero();
         assertThat(cents(Posting.REFUNDED)).containsExactly(300L, 500L, 1_200L);
+    }
+
+    @Test
+    void aNodeThatLacksEventsDoesNotReportThatItFindsNothing() {
+        ListFindings raises = new ListFindings(Optional.empty(), Optional.of(FindingRule.GRANT_RAISED), 0);
+        street.sell(100);
+        town.skipEvents();
+
+        BenchTown.assertRefused("EventsMissing", () -> town.auditor(raises));
+        BenchTown.assertRefused("EventsMissing", () -> cents(Posting.PAID));
     }
 
     @Test

@@ -60,6 +60,7 @@ public final class BenchLedger implements BenchTables.Origin {
     private final Set<String> away = new HashSet<>();
     private final BenchRace race = new BenchRace();
     private long numbers;
+    private long skippedBlocks;
 
     /** Something that a contract may revert. */
     private interface Attempt<R> {
@@ -82,6 +83,17 @@ public final class BenchLedger implements BenchTables.Origin {
                 .filter(codec -> codec.types().contains(type))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no contract has " + type));
+    }
+
+    /** Forgets all events so far, as a node lacks them that begins with a snapshot. */
+    public void skipEvents() {
+        skippedBlocks += events.size();
+        events.clear();
+    }
+
+    @Override
+    public long skippedBlocks() {
+        return skippedBlocks;
     }
 
     /** For accounts, signatures and time. */

@@ -35,6 +35,14 @@ class ShopMovementsTest {
     }
 
     @Test
+    void aNodeThatLacksEventsStatesNoBalance() {
+        street.sell(5_000);
+        town.skipEvents();
+
+        BenchTown.assertRefused("EventsMissing", this::today);
+    }
+
+    @Test
     void everyKindOfMovementIsListedInOrder() {
         PaymentId sale = street.sell(5_000);
         street.settle(street.closePeriod(), Settlement.REJECTED);

@@ -56,6 +56,8 @@ export default {
   'trial.carer': 'carer',
   'trial.midwife': 'midwife',
   'reason.BadText': 'The text is empty or too long. Change it and try again.',
+  'reason.EventsMissing':
+    'This node lacks a part of the history, so this overview would be incomplete. Tell its administrator.',
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
   'qr.label': 'QR code',
   'reason.NoPhoto': 'This file is not a picture. Choose a photo or a screenshot of the QR code.',

@@ -56,6 +56,8 @@ export default {
   'trial.carer': 'kraamverzorgende',
   'trial.midwife': 'verloskundige',
   'reason.BadText': 'De tekst is leeg of te lang. Pas hem aan en probeer het opnieuw.',
+  'reason.EventsMissing':
+    'Deze node mist een deel van de geschiedenis, dus dit overzicht zou onvolledig zijn. Meld het aan de beheerder.',
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
   'qr.label': 'QR-code',
   'reason.NoPhoto': 'Dit bestand is geen afbeelding. Kies een foto of schermafbeelding van de QR-code.',

@@ -1,0 +1,33 @@
+package org.tallystick.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.projection.SqlProjection;
+
+/** An application at a node that does not have all blocks. */
+class SkippedEventsTest {
+    private static final String WARNING = "lists lack the events";
+
+    @Test
+    void anAuditorThatBeginsWithASnapshotIsWarned(@TempDir Path directory) throws IOException {
+        try (KitFixture fixture =
+                new KitFixture(directory.resolve("club"), () -> new Club((order, clerk) -> {}), "club", "auditor")) {
+            fixture.open(UnaryOperator.identity());
+            assertThat(fixture.ledger(1).health().describe()).doesNotContain(WARNING);
+
+            Files.move(fixture.stop(1).resolve("store"), directory.resolve("lost"));
+            fixture.withSnapshots()
+                    .database(place -> SqlProjection.embedded(directory.resolve("empty database")))
+                    .start(1);
+
+            KitFixture.await(
+                    "the warning", () -> fixture.ledger(1).health().describe().contains(WARNING));
+        }
+    }
+}
