@@ -345,7 +345,7 @@ public record Genesis(
             return this;
         }
 
-        /** Adds an account with keys of its own. An account of one key needs none of this. */
+        /** Adds an account with keys of its own; its id must follow from one of them. An account of one key needs none of this. */
         public Builder account(AccountId id, AccountRecord keys) {
             accounts.add(new GenesisAccount(id, keys));
             return this;

@@ -53,8 +53,9 @@ public final class GenesisState {
         return listed.schema().size() > 0 ? listed.schema() : BuiltInContracts.schema(listed.id());
     }
 
-    /** The content of the first state. */
+    /** The content of the first state. Throws if the genesis breaks a rule of {@link GenesisAccounts}. */
     public static Map<HashedKey, Optional<Bytes>> changes(Genesis genesis) {
+        GenesisAccounts.check(genesis);
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
         genesis.accounts()
                 .forEach(account -> changes.put(

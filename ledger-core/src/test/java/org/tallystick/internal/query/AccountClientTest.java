@@ -161,7 +161,7 @@ class AccountClientTest {
 
     @Test
     void accountWithSeveralKeysIsSignedForByAsManyAsItAsksFor() {
-        List<MockSigner> keys = Stream.of(2, 3, 4)
+        List<MockSigner> keys = Stream.of(1, 2, 3)
                 .map(MockSigner::numbered)
                 .sorted((a, b) -> a.publicKey().compareTo(b.publicKey()))
                 .toList();

@@ -1,0 +1,45 @@
+package org.tallystick.internal.chain;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Genesis.GenesisAccount;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+
+/**
+ * The rules for the accounts that a genesis gives keys. Without them its author could sign as the governors together, a contract
+ * or an office, which have no first key; or confirm erasures for another's node.
+ */
+final class GenesisAccounts {
+    private GenesisAccounts() {}
+
+    /** Throws {@link LedgerException} for the first account that breaks a rule. */
+    static void check(Genesis genesis) {
+        Set<AccountId> ofNodes = keysOfNodes(genesis).map(AccountCodec::idOf).collect(Collectors.toSet());
+        for (GenesisAccount account : genesis.accounts()) {
+            AccountRecord record = account.record();
+            if (record.keys().stream().map(AccountCodec::idOf).noneMatch(account.id()::equals)) {
+                throw new LedgerException("the genesis lists the account " + account.id()
+                        + ", whose id follows from none of its keys; use AccountCodec.idOf of one of them");
+            }
+            boolean isShared = record.keys().size() > 1 || !record.delegates().isEmpty();
+            if (isShared && ofNodes.contains(account.id())) {
+                throw new LedgerException("the genesis gives further keys or delegates to the account " + account.id()
+                        + ", with which a node signs; leave it out");
+            }
+        }
+    }
+
+    private static Stream<PublicKey> keysOfNodes(Genesis genesis) {
+        Stream<PublicKey> ofValidators = genesis.validators().validators().stream()
+                .flatMap(
+                        validator -> Stream.of(validator.key(), validator.node().key()));
+        return Stream.concat(ofValidators, genesis.nodes().stream().map(NodeId::key));
+    }
+}
