@@ -78,7 +78,8 @@ public interface LedgerAttachments extends LedgerService {
      * @param unnamed those that no final call has named yet
      * @param oldestUnnamed the age of the oldest of these
      * @param missing those that it should hold and has not fetched yet
-     * @param missingElsewhere copies that other holders did not show in the scheduled audit, asked twice
+     * @param missingElsewhere copies that other holders did not show in the scheduled audit, asked twice; and
+     *     attachments of which this node is the only holder left
      * @param openOrders erasure orders that it has not carried out yet
      * @param problem why it cannot fetch, erase or confirm, if so
      */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.Bytes;
@@ -75,7 +76,7 @@ final class CustodyAuditor {
 
     void forget(Hash commitment) {
         unaudited.remove(commitment);
-        findings.put(commitment, List.of());
+        findings.forget(commitment);
     }
 
     void forgetAll() {
@@ -90,6 +91,27 @@ final class CustodyAuditor {
     /** Starts the work that is due, and returns. */
     void dispatch() {
         unaudited.dispatch(threads, parts.lease()::isCurrent, this::audit);
+        findings.lastCopyOfEachClass().forEach(this::reviewClassOf);
+    }
+
+    /** Ends the report of a class as soon as it has a second holder again. */
+    private void reviewClassOf(Hash lastCopy) {
+        Optional<Registration> entry =
+                parts.register().entry(lastCopy).filter(found -> found.erasure().isEmpty());
+        if (entry.isEmpty()) {
+            findings.forget(lastCopy);
+        } else if (!isLastHolder(parts.register().rules(entry.get()))) {
+            findings.forgetLastCopies(entry.get().terms().dataClass());
+        }
+    }
+
+    /** A holder that withdraws its consent or is removed is not asked any more. A ledger with one validator needs only one. */
+    private boolean isLastHolder(ClassRules rules) {
+        boolean isAlone =
+                rules.present().size() == 1 && rules.isHeldBy(parts.register().self());
+        return isAlone
+                && rules.holders().size() > 1
+                && parts.link().validators().size() > 1;
     }
 
     /** Only the first attempt reads the own copy in full. */
@@ -102,6 +124,9 @@ final class CustodyAuditor {
                         ? parts.files().verify(commitment)
                         : parts.files().hasSound(commitment))) {
             return conclude(job, Map.of());
+        }
+        if (isLastHolder(duty.get().rules())) {
+            findings.addLastCopy(duty.get().entry().terms().dataClass(), commitment);
         }
         ChunkSource own = parts.files().source(commitment);
         int chunks = Chunk.countFor(own.read(0).total());

@@ -117,6 +117,24 @@ class CustodyStoriesTest extends HolderStories {
     }
 
     @Test
+    void theLastHolderSaysThatTheOthersHaveLeft() {
+        call(sim.naming(List.of(TOWN, NEIGHBOUR)));
+        Hash erased = deposit(0);
+        Hash kept = deposit(0);
+        sim.on(NEIGHBOUR).holdFor();
+        restart(NEIGHBOUR);
+        sim.on(TOWN).auditEvery(Duration.ofSeconds(1));
+        restart(TOWN);
+        until(() -> warns(TOWN, "only holder left of 2 attachments in the class \"files\" of v0"));
+
+        erase(erased);
+        until(() -> service(TOWN).usage().missingElsewhere() == 1);
+
+        call(sim.naming(List.of(TOWN, ARCHIVE)));
+        until(() -> holds(ARCHIVE, kept) && service(TOWN).warnings().isEmpty());
+    }
+
+    @Test
     void aHolderThatStaysSlowFailsTheAudit() {
         depositEverywhere(0);
         sim.on(NEIGHBOUR).auditEvery(Duration.ofSeconds(1));
