@@ -14,6 +14,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
@@ -44,6 +45,7 @@ record TenantAdmission(
         List<AccessContract.Grant> grants = template.grants(founders);
         Member own = ownAmong(chosen);
         requireOwnGovernor(own);
+        requireOwnAccounts(own, genesis);
         List<String> peers = chosen.stream()
                 .filter(founder -> !founder.equals(own))
                 .flatMap(founder -> founder.peers().stream())
@@ -82,6 +84,14 @@ record TenantAdmission(
             }
         } catch (IOException e) {
             throw new LedgerException(card + " cannot be read: " + e, e);
+        }
+    }
+
+    private static void requireOwnAccounts(Member own, Genesis genesis) {
+        Optional<AccountId> shared = new MemberCard(own.validator(), own.governor()).accountSharedBy(genesis);
+        if (shared.isPresent()) {
+            throw new LedgerException("the template has other keys or delegates for this host's account " + shared.get()
+                    + "; ask for one that does not list it under accounts");
         }
     }
 

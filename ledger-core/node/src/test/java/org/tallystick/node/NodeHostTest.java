@@ -15,11 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeHost.State;
 import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.testkit.MockSigner;
 
 /** One host, whose tenants each have one validator. */
 class NodeHostTest {
@@ -123,6 +127,22 @@ class NodeHostTest {
 
         assertThatThrownBy(() -> us.foundAlone("urk", new LedgerTemplate(template.model(), forged, List.of())))
                 .hasMessageContaining("another account or recovery key");
+        assertThat(us.host.tenants()).isEmpty();
+    }
+
+    @Test
+    void aTemplateThatSharesThisOrganisationsAccountIsRefused() {
+        LedgerTemplate.Member own = us.member("us");
+        AccountRecord authorsKey =
+                new AccountRecord(List.of(MockSigner.numbered(66).publicKey()), 1, List.of());
+        Genesis model = NodeSettings.founding("model", List.of())
+                .validator(own.validator())
+                .governance(new Governance(List.of(own.governor()), 1, 1))
+                .account(own.governor().account(), authorsKey)
+                .build();
+
+        assertThatThrownBy(() -> us.foundAlone("epe", new LedgerTemplate(model, List.of(own), List.of())))
+                .hasMessageContaining("other keys or delegates");
         assertThat(us.host.tenants()).isEmpty();
     }
 

@@ -4,12 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -43,6 +48,25 @@ public record MemberCard(Validator validator, Governor governor) {
                         name,
                         AccountId.fromHex(fields.get("account").text()),
                         PublicKey.parse(fields.get("recovery_key").text()))));
+    }
+
+    /** An account of this card that a genesis lets others use: the governor's, or that of the node key or the voting key. */
+    public Optional<AccountId> accountSharedBy(Genesis genesis) {
+        List<AccountId> own = List.of(
+                governor.account(),
+                AccountCodec.idOf(validator.key()),
+                AccountCodec.idOf(validator.node().key()));
+        return genesis.accounts().stream()
+                .filter(MemberCard::isShared)
+                .map(GenesisAccount::id)
+                .filter(own::contains)
+                .findFirst();
+    }
+
+    /** Whether an account has a delegate, or another key than the one from which its id follows. */
+    public static boolean isShared(GenesisAccount account) {
+        return !account.record().delegates().isEmpty()
+                || !account.record().keys().stream().map(AccountCodec::idOf).allMatch(account.id()::equals);
     }
 
     /** The card as an object of JSON. */
