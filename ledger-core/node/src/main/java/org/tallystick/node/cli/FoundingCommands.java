@@ -196,6 +196,7 @@ final class FoundingCommands {
         return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
                 + genesis.economy().map(EconomyOptions::summary).orElse("")
+                + GenesisPrivileges.of(genesis)
                 + "Time zone:  " + genesis.parameters().timeZone() + "\n"
                 + "Contracts:  " + contracts + "\n" + code;
     }
@@ -246,15 +247,27 @@ final class FoundingCommands {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             }
-            String advice = isValidator && isGovernor
-                    ? "Your card is in it unchanged. Next: tallystick run"
-                    : "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
-                            + (genesis.economy().isPresent()
-                                    ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
-                                    : "Otherwise ask the governors to admit you, then: tallystick run");
+            Optional<AccountId> shared = own.accountSharedBy(genesis);
+            String advice =
+                    shared.map(Join::warningOfSharing).orElseGet(() -> advice(genesis, isValidator && isGovernor));
             return Reply.ok(summary(genesis) + advice)
-                    .with("validator", isValidator)
-                    .with("governor", isGovernor);
+                    .with("validator", isValidator && shared.isEmpty())
+                    .with("governor", isGovernor && shared.isEmpty());
+        }
+
+        private static String warningOfSharing(AccountId account) {
+            return "It has OTHER KEYS or delegates for your account " + account + ".\n"
+                    + "They can act in your name. Unless they are yours, stop here.";
+        }
+
+        private static String advice(Genesis genesis, boolean hasOwnCard) {
+            if (hasOwnCard) {
+                return "Your card is in it unchanged. Next: tallystick run";
+            }
+            return "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
+                    + (genesis.economy().isPresent()
+                            ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
+                            : "Otherwise ask the governors to admit you, then: tallystick run");
         }
     }
 

@@ -16,6 +16,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
+import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.cli.Tallystick.Reply;
 
 /**
@@ -56,9 +57,16 @@ final class GenesisParts {
 
     /** The parts, and the id below them. */
     static Reply reply(Genesis genesis) throws MalformedException {
+        return reply(genesis, List.of());
+    }
+
+    /** The same with the first roles of a template, for which a host votes without asking. */
+    static Reply reply(Genesis genesis, List<LedgerTemplate.Role> roles) throws MalformedException {
         Map<String, String> parts = of(genesis);
         StringBuilder text = new StringBuilder();
         parts.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-11s %s\n", name, value)));
+        text.append(GenesisPrivileges.of(genesis));
+        roles.forEach(role -> text.append(GenesisPrivileges.of(role)));
         text.append("Compare the id with the other founders; if it differs, compare the lines above:\n");
         return Reply.ok(text + GenesisCodec.chainId(genesis).toHex())
                 .with("id", GenesisCodec.chainId(genesis))

@@ -3,6 +3,7 @@ package org.tallystick.node.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Remote;
@@ -108,9 +110,11 @@ final class RecoverCommand implements Remote {
         /** All that the signature gives authority to: the author of the file can put any key beside a known name. */
         private static String describe(LedgerConfig next) {
             StringBuilder text = new StringBuilder();
-            for (Validator validator : next.validators().validators()) {
-                text.append("\nValidator " + SafeText.quote(validator.name()) + ": key " + validator.key() + ", node "
-                        + validator.node());
+            ValidatorSet validators = next.validators();
+            for (int index = 0; index < validators.size(); index++) {
+                Validator validator = validators.get(index);
+                text.append("\nValidator " + SafeText.quote(validator.name()) + ": power " + validators.power(index)
+                        + " of " + validators.totalPower() + ", key " + validator.key() + ", node " + validator.node());
             }
             next.governance().ifPresent(governance -> {
                 for (Governor governor : governance.governors()) {
@@ -137,7 +141,8 @@ final class RecoverCommand implements Remote {
             Hash id = statement.id(GenesisCodec.chainId(program.settings().genesis()));
             String text = "Signed recovery " + id
                     + ".\nPass it on only if a governor whose node you trust was shown the same id."
-                    + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
+                    + "\nIt goes on after block " + statement.height() + " " + statement.block() + ", at the time "
+                    + Instant.ofEpochMilli(statement.timestamp()) + ", with:"
                     + describe(statement.config());
             return Reply.ok(text)
                     .with("id", id)

@@ -74,7 +74,7 @@ final class TenantCommands {
             if (!dryRun) {
                 running.host().found(name, template, founders, settings);
             }
-            return GenesisParts.reply(template.genesis(name, founders));
+            return GenesisParts.reply(template.genesis(name, founders), template.roles());
         }
     }
 
