@@ -25,6 +25,9 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
     /** A provider (/32), a site (/48) and a link (/64): one host can use all addresses of its link. */
     private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
 
+    /** Begins the name of a group that has one account. */
+    private static final String ALONE = "only ";
+
     /** The widest division of the payers. */
     public enum Tier {
         /** Governors, and accounts that may press the stop button. */
@@ -64,11 +67,15 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
 
     /** An account that is a group of its own. Only the operator or the governors may cause that. */
     public static GatewayPayer alone(Tier tier, AccountId account) {
-        return new GatewayPayer(tier, List.of("only " + account, "account " + account));
+        return new GatewayPayer(tier, List.of(ALONE + account, "account " + account));
     }
 
     public boolean isAnonymous() {
         return tier == Tier.ANONYMOUS;
+    }
+
+    boolean isAlone() {
+        return widestGroup().startsWith(ALONE);
     }
 
     String widestGroup() {

@@ -40,11 +40,22 @@ public final class WorkBudgets {
      */
     private static final double MAX_GROUP_IN_TIER = 1.5 + MAX_GROUP_CHARGE;
 
+    // An organisation has two groups in the reserved tier. Each adds only what it is admitted with, so that together
+    // they stay
+    // below the three allowances that would stop the others.
+    private static final double MAX_GOVERNOR_IN_TIER = 1;
+    private static final double MAX_STOPPERS_IN_TIER = 1.5;
+
     /** The most usage of a client, in allowances; it is back at one after 35 s. */
     private static final double MAX_CLIENT_USAGE = 2;
 
     /** The name under which the usage of a whole tier is kept. */
     private static final String WHOLE_TIER = "";
+    /**
+     * Before the name of a group, for what it has added to its tier. Its own usage cannot tell that: a group that kept it above
+     * the maximum would work on without ever adding again.
+     */
+    private static final String ADDED_BY = "added by ";
 
     private final int millisPerSecond;
     private final LongSupplier nanoTime;
@@ -94,12 +105,22 @@ public final class WorkBudgets {
         double clientUsage = usageOf(payer.tier(), payer.client(), now) + allowances;
         ofTier.put(payer.client(), new Usage(Math.min(clientUsage, MAX_CLIENT_USAGE), now));
         double ofGroups = Math.min(allowances, MAX_GROUP_CHARGE);
-        double leftInTier = Math.max(0, MAX_GROUP_IN_TIER - usageOf(payer.tier(), payer.widestGroup(), now));
+        String addedByGroup = ADDED_BY + payer.widestGroup();
+        double addedBefore = usageOf(payer.tier(), addedByGroup, now);
+        double toTier = Math.min(ofGroups, maxInTier(payer) - addedBefore);
+        ofTier.put(addedByGroup, new Usage(addedBefore + toTier, now));
         for (String group : groupsAndTierOf(payer)) {
-            double added = group.equals(WHOLE_TIER) ? Math.min(ofGroups, leftInTier) : ofGroups;
+            double added = group.equals(WHOLE_TIER) ? toTier : ofGroups;
             ofTier.put(group, new Usage(usageOf(payer.tier(), group, now) + added, now));
         }
         shrinkToShare(payer.tier());
+    }
+
+    private static double maxInTier(GatewayPayer payer) {
+        if (payer.tier() != Tier.RESERVED) {
+            return MAX_GROUP_IN_TIER;
+        }
+        return payer.isAlone() ? MAX_GOVERNOR_IN_TIER : MAX_STOPPERS_IN_TIER;
     }
 
     /** Frees the memory of payers that have long been quiet. */

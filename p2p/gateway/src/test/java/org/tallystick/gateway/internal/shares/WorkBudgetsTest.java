@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.projection.Town;
 
 class WorkBudgetsTest {
     private static final int STEP_MILLIS = 10;
@@ -128,6 +130,33 @@ class WorkBudgetsTest {
         hangUpAll(member("delft", 1));
 
         assertThat(budgets.allows(member("assen", 200))).isTrue();
+    }
+
+    @Test
+    void aNetworkThatHasHungUpGetsNoMoreWorkAfterwards() {
+        IntFunction<GatewayPayer> network = turn -> address("127.1." + turn % 250 + ".1");
+        double before = sustained(network);
+
+        hangUpAll(network.apply(0));
+        run(network, 200);
+
+        assertThat(sustained(network)).isLessThan(1.05 * before);
+    }
+
+    @Test
+    void theGovernorAndTheStoppersOfOneOrganisationLockNoOtherGovernorOut() {
+        GatewayPayer hostile = GatewayPayer.alone(Tier.RESERVED, Town.id(Town.key(200)));
+        GatewayPayer honest = GatewayPayer.alone(Tier.RESERVED, Town.id(Town.key(201)));
+        List<GatewayPayer> stoppers = IntStream.range(0, 50)
+                .mapToObj(i -> GatewayPayer.of(Tier.RESERVED, "delft", Town.id(Town.key(i))))
+                .toList();
+        sustained(turn -> turn % 2 == 0 ? hostile : stoppers.get(turn / 2 % stoppers.size()));
+        budgets.charge(honest, 500);
+
+        hangUpAll(hostile);
+        budgets.charge(stoppers.get(0), 5_000); // a slow list that was under way
+
+        assertThat(budgets.allows(honest)).isTrue();
     }
 
     @Test
