@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,11 +88,31 @@ final class SqlSelect {
 
     /** It asks for one row more than a page examines, which tells whether another page follows. */
     private String statement(long height) {
-        String where = where(height);
-        String orderColumn = order.map(this::column).orElse("0");
-        String ofEvents = table.log() ? ", transaction_id, block_time, transaction_sender" : "";
-        return "select row_key, row_value, block_height, " + orderColumn + ofEvents + " from " + table.name()
-                + " where " + where + " order by " + orderBy() + " limit " + (maxExamined() + 1);
+        String rows =
+                table.name() + " where " + where(height) + " order by " + orderBy() + " limit " + (maxExamined() + 1);
+        List<String> columns =
+                new ArrayList<>(List.of("block_height", order.map(this::column).orElse("block_height")));
+        if (table.log()) {
+            columns.addAll(List.of("transaction_id", "block_time", "transaction_sender"));
+        }
+        return sql.isPostgres()
+                ? "select row_key, row_value, " + String.join(", ", columns) + " from " + rows
+                : withValuesOfOnePage(columns, rows);
+    }
+
+    /**
+     * H2 keeps all rows that it sorts or returns in the heap, which is usually the node's, and bounds only their number. So it sorts
+     * without the values, and then looks up those that fit a page. The later rows get none.
+     */
+    private String withValuesOfOnePage(List<String> columns, String rows) {
+        String carried = "row_key, " + String.join(", ", new LinkedHashSet<>(columns));
+        String sorted = "select " + carried + ", octet_length(row_value) \"own bytes\" from " + rows;
+        String summed = "select " + carried + ", sum(\"own bytes\") over (order by " + orderBy()
+                + " rows unbounded preceding) - \"own bytes\" \"bytes before\" from (" + sorted + ")";
+        String value = "case when \"bytes before\" <= " + MAX_PAGE_BYTES + " then (select t.row_value from "
+                + table.name() + " t where t.row_key = s.row_key) end";
+        return "select row_key, " + value + " row_value, " + String.join(", ", columns) + " from (" + summed
+                + ") s order by " + orderBy();
     }
 
     /** Adds its parameters, and sets the filters aside that the database cannot apply. */
