@@ -49,6 +49,11 @@ final class FieldFiles {
                 throw Exit.USAGE.because(place + " is not FIELD=VALUE");
             }
         }
-        return lines.stream().filter(line -> !line.isEmpty()).toList();
+        List<String> fields = lines.stream().filter(line -> !line.isEmpty()).toList();
+        if (fields.isEmpty()) { // as under cron, or after a failed command; the call would lack its optional fields
+            throw Exit.USAGE.because(
+                    source + " has no line FIELD=VALUE; nothing was done. A pipe can be read only once");
+        }
+        return fields;
     }
 }

@@ -145,6 +145,14 @@ class AttachmentCommandsTest {
     }
 
     @Test
+    void anEmptyPipeDoesNotLeaveTheOptionalFieldsOut() {
+        assertThatThrownBy(() -> expand("\n", "SetAccountQuota", "organisation=delft", "@-"))
+                .hasMessageContaining("@- has no line FIELD=VALUE");
+        assertThatThrownBy(() -> expand("amount=1", "Claim", "@-", "+", "costs", "Claim", "@-"))
+                .hasMessageContaining("read only once");
+    }
+
+    @Test
     void fieldsComeFromFilesAndTheStandardInputButOptionsDoNot() throws IOException {
         Files.writeString(directory.resolve("fields"), "bill.age=7\r\n");
         assertThat(expand("bill.child=Zoë = Z\n\n", "Claim", "@-", "@fields", "note=@home"))
