@@ -42,6 +42,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.Setting;
@@ -128,6 +129,23 @@ class StarterTest {
                                 .count())
                         .isZero());
         assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @Test
+    void aSecondGatewayHasMetersOfItsOwn() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        LedgerCustomizer second = builder -> builder.service(HttpGateway.listen("127.0.0.1", 0));
+        host().withBean(MeterRegistry.class, () -> registry)
+                .withBean(LedgerCustomizer.class, () -> second)
+                .withPropertyValues("tallystick.gateway.listen=127.0.0.1:0")
+                .run(context -> {
+                    assertThat(context).hasNotFailed();
+                    assertThat(registry.get("tallystick.gateway.capacity")
+                                    .tag("resource", "streams")
+                                    .gauges())
+                            .extracting(gauge -> gauge.getId().getTag("ordinal"))
+                            .containsExactlyInAnyOrder(null, "2");
+                });
     }
 
     @Test

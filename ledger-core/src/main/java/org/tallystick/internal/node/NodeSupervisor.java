@@ -186,7 +186,7 @@ public final class NodeSupervisor {
     }
 
     List<Metrics.Series> serviceMetrics() {
-        return services.stream().flatMap(service -> service.metrics().stream()).toList();
+        return ServiceSeries.of(services);
     }
 
     NodeMeters meters() {

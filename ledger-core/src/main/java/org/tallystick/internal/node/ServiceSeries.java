@@ -1,0 +1,40 @@
+package org.tallystick.internal.node;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Metrics.Series;
+
+/** Joins the metrics of a node's services. Monitoring systems take no series twice, and two gateways have the same ones. */
+final class ServiceSeries {
+    private record SeriesName(String family, String suffix, Map<String, String> labels) {}
+
+    private ServiceSeries() {}
+
+    /** A service that repeats a series of earlier ones gets the label {@code ordinal}, from 2 on, on all of its series. */
+    static List<Series> of(Iterable<LedgerService> services) {
+        List<Series> all = new ArrayList<>();
+        Map<SeriesName, Integer> counts = new HashMap<>();
+        for (LedgerService service : services) {
+            List<Series> own = service.metrics();
+            int ordinal = 1;
+            for (Series series : own) {
+                SeriesName name = new SeriesName(series.family(), series.suffix(), series.labels());
+                ordinal = Math.max(ordinal, counts.merge(name, 1, Integer::sum));
+            }
+            for (Series series : own) {
+                all.add(ordinal == 1 ? series : withOrdinal(series, ordinal));
+            }
+        }
+        return all;
+    }
+
+    private static Series withOrdinal(Series series, int ordinal) {
+        Map<String, String> labels = new TreeMap<>(series.labels());
+        labels.put("ordinal", Integer.toString(ordinal));
+        return new Series(series.family(), series.type(), series.help(), series.suffix(), labels, series.value());
+    }
+}
