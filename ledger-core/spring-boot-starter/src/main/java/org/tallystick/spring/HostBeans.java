@@ -50,7 +50,7 @@ final class HostBeans {
     }
 
     private static Optional<DataSource> dataSource(Object bean, String getterName) {
-        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), getterName);
+        Method getter = ReflectionUtils.findMethod(bean.getClass(), getterName); // also a protected one
         if (getter == null) {
             return Optional.empty();
         }

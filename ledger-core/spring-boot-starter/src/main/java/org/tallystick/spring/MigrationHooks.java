@@ -28,9 +28,9 @@ final class MigrationHooks {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
-                if (HostBeans.isA(bean, LIQUIBASE)) {
+                if (migrates(bean, context)) {
                     context.getBean(LedgerTables.class).create(HostBeans.dataSourceOf(bean));
-                } else if (HostBeans.isA(bean, JPA) || (HostBeans.isA(bean, SCRIPTS) && hasSchemaScript(context))) {
+                } else if (HostBeans.isA(bean, JPA)) {
                     context.getBean(LedgerTables.class).create(Optional.empty());
                 }
                 return bean;
@@ -38,7 +38,7 @@ final class MigrationHooks {
 
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                if (HostBeans.isA(bean, LIQUIBASE)) {
+                if (migrates(bean, context)) {
                     context.getBean(LedgerTables.class).afterMigrations(HostBeans.dataSourceOf(bean));
                 }
                 return bean;
@@ -46,11 +46,21 @@ final class MigrationHooks {
         };
     }
 
+    private static boolean migrates(Object bean, ApplicationContext context) {
+        return HostBeans.isA(bean, LIQUIBASE)
+                || (HostBeans.isA(bean, SCRIPTS) && (hasScript("schema", context) || hasScript("data", context)));
+    }
+
     /** Every application with JDBC has the bean for scripts; one without scripts can start while its database is away. */
-    private static boolean hasSchemaScript(ApplicationContext context) {
-        return context.getResource("classpath:schema.sql").exists()
-                || Binder.get(context.getEnvironment())
-                        .bind("spring.sql.init.schema-locations", Bindable.listOf(String.class))
+    private static boolean hasScript(String kind, ApplicationContext context) {
+        Binder properties = Binder.get(context.getEnvironment());
+        String platform =
+                properties.bind("spring.sql.init.platform", String.class).orElse("all");
+        return context.getResource("classpath:" + kind + ".sql").exists()
+                || context.getResource("classpath:" + kind + "-" + platform + ".sql")
+                        .exists()
+                || properties
+                        .bind("spring.sql.init." + kind + "-locations", Bindable.listOf(String.class))
                         .isBound();
     }
 

@@ -113,28 +113,37 @@ class SpringOnPostgresIT {
                 .run(this::assertIndexedAndProjected);
     }
 
-    @Test
-    void aScriptDoesSoToo() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "schema-locations=classpath:migrations/V1__index.sql",
+                "data-locations=classpath:migrations/V1__index.sql",
+                "platform=postgresql"
+            })
+    void aScriptDoesSoToo(String choice) {
         host(SqlInitializationAutoConfiguration.class)
-                .withPropertyValues(
-                        "spring.sql.init.mode=always",
-                        "spring.sql.init.schema-locations=classpath:migrations/V1__index.sql")
+                .withPropertyValues("spring.sql.init.mode=always", "spring.sql.init." + choice)
                 .run(this::assertIndexedAndProjected);
     }
 
-    @Test
-    void theUserOfTheMigrationsOwnsTheTablesOfTheHostsOwnProjection() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(classes = {FlywayAutoConfiguration.class, SqlInitializationAutoConfiguration.class})
+    void theUserOfTheMigrationsOwnsTheTablesOfTheHostsOwnProjection(Class<?> tool) throws SQLException {
         Town.sql(
                 postgres.source(name, "test"),
                 "alter database " + name + " owner to migrator;"
                         + " alter default privileges for role migrator grant select, insert, update, delete on tables to town");
-        host(FlywayAutoConfiguration.class)
+        host(tool)
                 .withBean(
                         SqlProjection.class, () -> SqlProjection.into(database).erasing("letters", "bill"))
                 .withPropertyValues(
                         "spring.flyway.locations=classpath:migrations",
                         "spring.flyway.user=migrator",
-                        "spring.flyway.password=" + postgres.source().getPassword())
+                        "spring.flyway.password=" + postgres.source().getPassword(),
+                        "spring.sql.init.mode=always",
+                        "spring.sql.init.schema-locations=classpath:migrations/V1__index.sql",
+                        "spring.sql.init.username=migrator",
+                        "spring.sql.init.password=" + postgres.source().getPassword())
                 .run(context -> {
                     assertIndexedAndProjected(context);
                     assertThat(Town.sql(database, "select 1 from pg_trigger where tgrelid = 'letters'::regclass"))
