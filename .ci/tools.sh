@@ -147,7 +147,7 @@ acceptance_tools() {
         chromium-headless-shell:chromium-headless-shell \
         esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd \
-        zbarimg:zbar-tools pdftoppm:poppler-utils ip:iproute2 \
+        zbarimg:zbar-tools pdftoppm:poppler-utils ip:iproute2 nft:nftables zip:zip unzip:unzip \
         go:golang-go /usr/share/gocode/src/golang.org/x/mod:golang-golang-x-mod-dev
     java_25
     vault_program
