@@ -27,7 +27,10 @@ final class StatusCommand implements Remote {
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "For --wait. Default: 60.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "For each step of --wait: the start, a tenant's opening, health. Default: 60.")
     private int timeout = 60;
 
     @Override
