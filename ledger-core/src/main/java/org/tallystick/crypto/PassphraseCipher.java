@@ -5,9 +5,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
-import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.DERNull;
@@ -21,6 +19,7 @@ import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.Pbkdf2;
 
 /**
  * Encrypts with a passphrase as PKCS #5 says (RFC 8018, PBES2): PBKDF2 with HMAC-SHA-256 over the passphrase in UTF-8,
@@ -73,13 +72,9 @@ final class PassphraseCipher {
         return run(Cipher.DECRYPT_MODE, derive(pbkdf2.getSalt(), count), iv, info.getEncryptedData());
     }
 
-    private SecretKey derive(byte[] withSalt, int withIterations) throws GeneralSecurityException {
+    private SecretKey derive(byte[] withSalt, int withIterations) {
         if (key == null || iterations != withIterations || !Arrays.equals(salt, withSalt)) {
-            PBEKeySpec spec = new PBEKeySpec(passphrase, withSalt, withIterations, KEY_BITS);
-            byte[] derived = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256", JdkProvider.JCE.get())
-                    .generateSecret(spec)
-                    .getEncoded();
-            spec.clearPassword();
+            byte[] derived = Pbkdf2.derive(passphrase, withSalt, withIterations);
             key = new SecretKeySpec(derived, "AES");
             Arrays.fill(derived, (byte) 0);
             salt = withSalt;

@@ -5,16 +5,14 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.Pbkdf2;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 
@@ -124,13 +122,7 @@ public final class FileKeyVault implements KeyVault {
         }
 
         private byte[] derive(byte[] salt) {
-            try {
-                return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256", JdkProvider.JCE.get())
-                        .generateSecret(new PBEKeySpec(passphrase, salt, ITERATIONS, AesGcm.KEY_SIZE * Byte.SIZE))
-                        .getEncoded();
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every JDK has PBKDF2", e);
-            }
+            return Pbkdf2.derive(passphrase, salt, ITERATIONS);
         }
     }
 }

@@ -1,13 +1,15 @@
-package org.tallystick.crypto;
+package org.tallystick.internal.crypto;
 
 import java.security.MessageDigest;
 import org.bouncycastle.crypto.ExtendedDigest;
+import org.bouncycastle.util.Memoable;
+import org.tallystick.crypto.Sha256;
 
 /** The JDK's SHA-256 where BouncyCastle asks for one of its own, which is several times slower. For one thread. */
-final class JdkSha256Digest implements ExtendedDigest {
+public final class JdkSha256Digest implements ExtendedDigest, Memoable {
     private static final int BLOCK_BYTES = 64;
 
-    private final MessageDigest digest = Sha256.digest();
+    private MessageDigest digest = Sha256.digest();
 
     @Override
     public String getAlgorithmName() {
@@ -40,8 +42,25 @@ final class JdkSha256Digest implements ExtendedDigest {
         return getDigestSize();
     }
 
+    /** With copies an HMAC hashes its padded key once, which halves the work of PBKDF2. */
+    @Override
+    public Memoable copy() {
+        JdkSha256Digest copy = new JdkSha256Digest();
+        copy.reset(this);
+        return copy;
+    }
+
     @Override
     public void reset() {
         digest.reset();
+    }
+
+    @Override
+    public void reset(Memoable other) {
+        try {
+            digest = (MessageDigest) ((JdkSha256Digest) other).digest.clone();
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("the JDK's SHA-256 can be copied", e);
+        }
     }
 }
