@@ -1,40 +1,45 @@
 package org.tallystick.crypto;
 
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Signature;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.Ed25519Rules;
 import org.tallystick.internal.crypto.Ed25519Verifier;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
-import org.tallystick.internal.crypto.ed25519.Pool;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * Gives single signatures to a native provider, which is fast from the first call, and batches to the reference. The
+ * Gives a few signatures to a native provider, which is fast from the first call, and batches to the reference. The
  * provider checks the equation without the cofactor, which implies the one with it: what it accepts is good. What it
  * rejects is put to the reference.
  */
 final class NativeVerifier implements SignatureVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(NativeVerifier.class);
-    private static final int IDLE = 16;
-    private static final int BATCH = 4;
+    /** Smaller batches save little over the provider in a warm JVM, and lose in a cold one. */
+    private static final int MIN_BATCH = 16;
+
+    private static final int KEPT_KEYS = 1_024;
+
+    /** An engine keeps a buffer as large as its longest message, so one that has seen a longer one is not kept. */
+    private static final int MAX_KEPT_MESSAGE = 512;
 
     private final Ed25519Verifier reference = new Ed25519Verifier();
-    private final Pool<Tools> tools;
+    private final Provider provider;
+
+    /** In a cold JVM, reading a key costs nearly as much as verifying. A key has one place, which the last one used holds. */
+    private final AtomicReferenceArray<KeyedEngine> kept = new AtomicReferenceArray<>(KEPT_KEYS);
 
     /** With a given provider, which is not tested. */
     NativeVerifier(Provider provider) {
-        tools = new Pool<>(IDLE, () -> new Tools(provider));
+        this.provider = provider;
     }
 
     /** Verifies with a provider, once that has told a good signature from a bad one; throws when it does not. */
@@ -71,36 +76,58 @@ final class NativeVerifier implements SignatureVerifier {
 
     @Override
     public boolean[] verifyAll(List<SignatureCheck> checks) {
-        return checks.size() >= BATCH ? reference.verifyAll(checks) : SignatureVerifier.super.verifyAll(checks);
+        return checks.size() >= MIN_BATCH ? reference.verifyAll(checks) : SignatureVerifier.super.verifyAll(checks);
     }
 
     /** Whether the provider accepts; any trouble that it has counts as a no. */
     private boolean accepts(PublicKey key, byte[] message, Bytes signature) {
         try {
-            Tools own = tools.take();
-            own.signature.initVerify(own.keys.generatePublic(
-                    SelfSignedCertificate.keySpec(key.encoded().toArray())));
-            own.signature.update(message);
-            boolean accepted = own.signature.verify(signature.toArray());
-            tools.give(own);
+            int place = placeOf(key);
+            KeyedEngine own = engineFor(key, kept.getAndSet(place, null));
+            own.engine().update(message);
+            boolean accepted = own.engine().verify(signature.toArray());
+            if (accepted && message.length <= MAX_KEPT_MESSAGE) {
+                kept.set(place, own);
+            }
             return accepted;
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
-            return false; // such as a key that is no point. The tools are in an unknown state, and are not used again
+            return false; // such as a key that is no point. The engine is in an unknown state, and is not used again
         }
     }
 
-    /** What one thread needs. */
-    private static final class Tools {
-        private final Signature signature;
-        private final KeyFactory keys;
+    static int placeOf(PublicKey key) {
+        return Math.floorMod(key.hashCode(), KEPT_KEYS);
+    }
 
-        Tools(Provider provider) {
-            try {
-                signature = Signature.getInstance(NativeProvider.ALGORITHM, provider);
-                keys = KeyFactory.getInstance(NativeProvider.ALGORITHM, JdkProvider.EC.get()); // the provider has none
-            } catch (NoSuchAlgorithmException e) {
-                throw new LedgerException("the native signature provider has no Ed25519", e);
-            }
+    /** @param last what the key's place held; null if nothing */
+    private KeyedEngine engineFor(PublicKey key, KeyedEngine last) throws GeneralSecurityException {
+        if (last != null && last.key().equals(key.encoded())) {
+            return last;
+        }
+        Signature engine = last == null ? Signature.getInstance(NativeProvider.ALGORITHM, provider) : last.engine();
+        Bytes encoded = key.encoded().compact(); // a view would keep a whole block alive
+        engine.initVerify(new UnparsedKey(encoded));
+        return new KeyedEngine(encoded, engine);
+    }
+
+    /** An engine that is ready to verify under a key. It belongs to the thread that has taken it from its place. */
+    private record KeyedEngine(Bytes key, Signature engine) {}
+
+    /** The provider reads only the encoding of a key, so the JDK need not parse that first. */
+    private record UnparsedKey(Bytes key) implements java.security.PublicKey {
+        @Override
+        public String getAlgorithm() {
+            return "EdDSA";
+        }
+
+        @Override
+        public String getFormat() {
+            return "X.509";
+        }
+
+        @Override
+        public byte[] getEncoded() {
+            return SelfSignedCertificate.keySpec(key.toArray()).getEncoded();
         }
     }
 }

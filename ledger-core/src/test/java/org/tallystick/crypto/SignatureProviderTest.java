@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.ByteBuffer;
 import java.security.Provider;
 import java.security.Security;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
@@ -66,6 +68,30 @@ class SignatureProviderTest {
         assertThat(verifier.verify(signer.publicKey(), new byte[3], signature)).isFalse();
         SignatureCheck check = new SignatureCheck(signer.publicKey(), Bytes.copyOf(message), signature);
         assertThat(verifier.verifyAll(List.of(check, check))).containsExactly(true, true);
+    }
+
+    @Test
+    void aKeptKeyVouchesForNoOtherKeyOrMessage() {
+        assumeTrue(NATIVE_IS_BUILT);
+        SignatureVerifier verifier = SignatureProvider.NATIVE.verifier();
+        PrivateKey neighbour = IntStream.range(1, 100_000)
+                .mapToObj(seed ->
+                        PrivateKey.fromSeed(ByteBuffer.allocate(32).putInt(seed).array()))
+                .filter(key -> NativeVerifier.placeOf(key.publicKey()) == NativeVerifier.placeOf(signer.publicKey()))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
+        assertThat(verifier.verify(neighbour.publicKey(), message, signature)).isFalse();
+
+        assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
+        assertThat(verifier.verify(signer.publicKey(), new byte[0], signature)).isFalse();
+
+        assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
+        assertThat(verifier.verify(neighbour.publicKey(), message, neighbour.sign(message)))
+                .isTrue();
+        assertThat(verifier.verify(signer.publicKey(), message, neighbour.sign(message)))
+                .isFalse();
     }
 
     private static Provider empty() {
