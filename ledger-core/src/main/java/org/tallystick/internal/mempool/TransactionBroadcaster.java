@@ -137,11 +137,14 @@ public final class TransactionBroadcaster {
     private void announceLate() {
         long now = runtime.nanoTime();
         Late next = late.peek();
-        while (next != null && next.due() - now <= 0) {
-            late.remove();
+        while (next != null) {
             if (isHeld.test(next.transaction().id())) {
+                if (next.due() - now > 0) {
+                    break;
+                }
                 publish(next.transaction());
             }
+            late.remove(); // one that is final already needs no timer
             next = late.peek();
         }
         if (next == null) {
@@ -150,7 +153,8 @@ public final class TransactionBroadcaster {
                 return; // the next addition schedules it
             }
         }
-        plan(TOGETHER);
+        long untilDue = late.element().due() - now;
+        plan(Duration.ofNanos(Math.max(untilDue, TOGETHER.toNanos())));
     }
 
     private void publish(EncodedTransaction transaction) {

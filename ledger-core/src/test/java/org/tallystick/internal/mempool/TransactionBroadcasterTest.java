@@ -107,6 +107,23 @@ class TransactionBroadcasterTest {
     }
 
     @Test
+    void aWaitingTransactionIsNotPolled() {
+        List<Hash> looks = new ArrayList<>();
+        TransactionBroadcaster watched = new TransactionBroadcaster(SELF, runtime, chain, peers, looks::add);
+        Generators generators = new Generators(1);
+        watched.fresh(EncodedTransaction.of(generators.signedTransaction()));
+        scheduler.run(SECOND * 19 / 100);
+        watched.fresh(EncodedTransaction.of(generators.signedTransaction()));
+
+        scheduler.run(SECOND);
+
+        assertThat(network.published).hasSize(2);
+        assertThat(looks)
+                .as("each when it is due, and the second once behind the first")
+                .hasSize(3);
+    }
+
+    @Test
     void eachWaitsForAllOfItsTime() {
         Generators generators = new Generators(1);
         for (int i = 0; i < 5; i++) {
