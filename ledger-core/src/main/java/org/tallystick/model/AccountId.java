@@ -26,4 +26,15 @@ public record AccountId(Hash hash) implements Comparable<AccountId> {
     public String toString() {
         return hash.toHex();
     }
+
+    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof AccountId that && hash.equals(that.hash);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
+    }
 }

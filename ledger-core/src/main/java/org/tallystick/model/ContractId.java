@@ -39,4 +39,15 @@ public record ContractId(String name) implements Comparable<ContractId> {
     public String toString() {
         return name;
     }
+
+    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ContractId that && name.equals(that.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
 }

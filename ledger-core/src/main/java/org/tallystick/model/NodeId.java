@@ -27,4 +27,15 @@ public record NodeId(PublicKey key) implements Comparable<NodeId> {
     public String toString() {
         return key.toString();
     }
+
+    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId that && key.equals(that.key);
+    }
+
+    @Override
+    public int hashCode() {
+        return key.hashCode();
+    }
 }

@@ -41,4 +41,15 @@ public record PublicKey(SignatureScheme scheme, Bytes encoded) implements Compar
     public String toString() {
         return "ed25519:" + encoded.toHex();
     }
+
+    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PublicKey that && scheme == that.scheme && encoded.equals(that.encoded);
+    }
+
+    @Override
+    public int hashCode() {
+        return encoded.hashCode();
+    }
 }

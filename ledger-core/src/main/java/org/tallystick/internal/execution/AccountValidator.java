@@ -178,15 +178,15 @@ public final class AccountValidator {
     }
 
     private static Violation checkSigners(AccountId sender, List<TransactionSignature> witnesses, StateReads state) {
-        List<PublicKey> signers =
-                witnesses.stream().map(TransactionSignature::key).toList();
         Bytes stored = state.get(HashedKey.of(StateKey.account(sender)));
         if (stored == null) {
-            boolean own =
-                    signers.size() == 1 && AccountCodec.idOf(signers.get(0)).equals(sender);
+            boolean own = witnesses.size() == 1
+                    && AccountCodec.idOf(witnesses.get(0).key()).equals(sender);
             return own ? null : new Violation.WrongSigners("account " + sender + " does not belong to the signing key");
         }
         AccountRecord account = decode(stored);
+        List<PublicKey> signers =
+                witnesses.stream().map(TransactionSignature::key).toList();
         if (!account.keys().containsAll(signers)) {
             return new Violation.WrongSigners("signed with a key that account " + sender + " does not have");
         }

@@ -100,7 +100,11 @@ public final class LedgerClock {
     }
 
     private long newest() {
-        return Arrays.stream(ofBlocks).max().orElseThrow();
+        long newest = ofBlocks[0];
+        for (long offset : ofBlocks) {
+            newest = Math.max(newest, offset);
+        }
+        return newest;
     }
 
     /** How many ms the host's clock is ahead of the ledger's time, as far as that is known; negative when it is behind. */

@@ -9,6 +9,17 @@ import org.tallystick.model.AccountId;
 /** The transactions held of one lane of an account, by sequence number. Marks those that are ready. Guarded by the mempool. */
 final class PendingLane {
     record Key(AccountId account, int lane) {
+        // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key that && lane == that.lane && account.equals(that.account);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * account.hashCode() + lane;
+        }
+
         static Key of(EncodedTransaction transaction) {
             return new Key(
                     transaction.transaction().body().sender(),

@@ -28,7 +28,10 @@ public final class TextBounds {
 
     /** Rejects a text that is not 1 to {@code max} printable characters of ASCII. */
     public static void requireAscii(String text, int max, String what) {
-        boolean printable = text.chars().allMatch(c -> c >= 0x20 && c < 0x7F);
+        boolean printable = true;
+        for (int i = 0; printable && i < text.length(); i++) {
+            printable = text.charAt(i) >= 0x20 && text.charAt(i) < 0x7F;
+        }
         if (text.isEmpty() || text.length() > max || !printable) {
             throw new IllegalArgumentException(
                     what + " has 1 to " + max + " printable ASCII characters: " + SafeText.line(text, max));
