@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the image without an engine or a registry, and runs a node in its file system: read-only, not as root, without a
-# network. Needs root on Debian.
+# network, and only if Java accepts the archive of classes. Needs root on Debian.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd)
 . "$root/.ci/tools.sh"
@@ -28,7 +28,7 @@ timeout 300 unshare --mount --net --pid --kill-child sh -euc '
     mount -t proc proc "$IMAGE/proc"
     mount --bind /dev "$IMAGE/dev"
     for writable in data tmp; do mount -t tmpfs -o noexec tmpfs "$IMAGE/$writable"; done
-    t="env -i $SETTINGS TALLYSTICK_GATEWAY_LISTEN=127.0.0.1:8640 $(command -v chroot) --userspec=$ACCOUNT $IMAGE tallystick"
+    t="env -i $SETTINGS JAVA_OPTS=-Xshare:on TALLYSTICK_GATEWAY_LISTEN=127.0.0.1:8640 $(command -v chroot) --userspec=$ACCOUNT $IMAGE tallystick"
     $t init Fryslân
     $t join /tmp/genesis.json "$($t found trial /data/card.json --out /tmp/genesis.json | tail -n 1)"
     $t run &

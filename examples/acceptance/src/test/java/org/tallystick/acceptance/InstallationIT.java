@@ -1,0 +1,69 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script that installs the program for systemd and for the image. */
+class InstallationIT {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theInstalledProgramStartsFromItsArchiveAndAlsoWithout() throws Exception {
+        Path home = directory.resolve("program");
+        Path realNode = directory.resolve("real");
+        ProcessBuilder install = install(home);
+        install.environment().put("TALLYSTICK_DIRECTORY", realNode.toString());
+
+        Programs.run(install);
+
+        assertThat(realNode).doesNotExist();
+        assertThat(home.toFile().list())
+                .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "classes.jsa");
+        assertThat(classesOfInit(home, "assen"))
+                .contains("org.tallystick.node.cli.Tallystick source: shared objects file")
+                .contains("org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
+
+        Files.delete(home.resolve("classes.jsa"));
+        assertThat(classesOfInit(home, "breda")).contains("org.tallystick.node.cli.Tallystick source: file:");
+    }
+
+    @Test
+    void anExistingDirectoryIsLeftAlone() throws Exception {
+        Path kept = Files.createDirectory(directory.resolve("unfinished"));
+
+        Programs.Ended ended = Programs.attempt(install(directory));
+
+        assertThat(ended.code()).isOne();
+        assertThat(ended.output()).contains("Choose a new directory");
+        assertThat(kept).exists();
+    }
+
+    @Test
+    void aFailedInstallationLeavesNothing() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Programs.find("false"));
+        ProcessBuilder install = install(directory.resolve("program"));
+        install.environment().put("JAVA_HOME", directory.toString());
+
+        Programs.Ended ended = Programs.attempt(install);
+
+        assertThat(ended.code()).isOne();
+        assertThat(ended.output()).contains("does not run");
+        assertThat(directory.resolve("program")).doesNotExist();
+    }
+
+    private static ProcessBuilder install(Path home) {
+        return new ProcessBuilder("sh", "../../ledger-core/node/install.sh", home.toString());
+    }
+
+    private String classesOfInit(Path home, String name) throws Exception {
+        ProcessBuilder init = new ProcessBuilder(home.resolve("tallystick").toString(), "-d", name, "init", name);
+        init.environment().put("JAVA_OPTS", "-Xlog:class+load:stderr");
+        return Programs.run(init.directory(directory.toFile()));
+    }
+}
