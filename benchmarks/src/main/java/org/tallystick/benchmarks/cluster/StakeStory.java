@@ -53,7 +53,7 @@ record StakeStory(OpenNetwork network, LocalCluster local, Cluster cluster) {
         Transaction body = Transaction.builder(GenesisCodec.chainId(local.genesis()), sender)
                 .place(0, sequence)
                 .validUntil(Instant.now().plus(LIMIT))
-                .call(StakingContract.ID, BuiltInContracts.STAKING.codec().encode(call))
+                .call(StakingContract.ID, BuiltInContracts.staking().codec().encode(call))
                 .fee(OpenNetwork.FEE)
                 .build();
         Answer answer = NodeQuestions.submit(first(), TransactionCodec.sign(body, List.of(key)));

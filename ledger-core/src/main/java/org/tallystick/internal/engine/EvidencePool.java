@@ -267,8 +267,8 @@ public final class EvidencePool {
             StateReads state = view::state;
             Instant time = Instant.ofEpochMilli(view.head().header().timestamp());
             return config(evidence.epoch())
-                    .filter(config -> BuiltInContracts.STAKING.wouldConvict(
-                            state.of(Genesis.STAKING_CONTRACT), evidence, config.validators(), time))
+                    .filter(config -> BuiltInContracts.staking()
+                            .wouldConvict(state.of(Genesis.STAKING_CONTRACT), evidence, config.validators(), time))
                     .isEmpty();
         }
     }

@@ -66,8 +66,8 @@ final class AdmissionRules {
 
     private static boolean isObjection(Transaction body, StateReads state) {
         return body.contract().equals(AccountsContract.ID)
-                && BuiltInContracts.ACCOUNTS.isObjection(
-                        body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get));
+                && BuiltInContracts.accounts()
+                        .isObjection(body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get));
     }
 
     static boolean isAdmitted(AccountId account, StateReads state) {

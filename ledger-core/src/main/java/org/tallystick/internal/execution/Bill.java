@@ -102,7 +102,7 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
         for (QuotaUse use : quotas) {
             if (growthByCall > 0 && needed > use.stateLeft()) {
                 StateQuotaExceeded reason = new StateQuotaExceeded(use.payer(), needed, Math.max(0, use.stateLeft()));
-                return Optional.of(BuiltInContracts.MEMBERS.codec().reverted(reason));
+                return Optional.of(BuiltInContracts.members().codec().reverted(reason));
             }
         }
         return Optional.empty();

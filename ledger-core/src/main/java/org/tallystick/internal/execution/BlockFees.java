@@ -57,7 +57,8 @@ final class BlockFees {
         if (charge instanceof Charge.Free free && !(succeeded && Payers.isStakingDuty(body))) {
             long used = Fee.units(meter.used(), free.unitsUsed() + transaction.size());
             block.put(
-                    free.allowance(), BuiltInContracts.FEES.allowances().encode(new AllowanceUse(used, prices.time())));
+                    free.allowance(),
+                    BuiltInContracts.fees().allowances().encode(new AllowanceUse(used, prices.time())));
         }
         return Optional.empty();
     }
@@ -67,7 +68,7 @@ final class BlockFees {
         if (!collected.isZero()) {
             TokenBalances.credit(block, prices.balanceKey(FeesContract.ACCOUNT), collected);
             Tariff after = FeeRules.tariff(block).after(prices.time(), load);
-            block.put(FeeRules.TARIFF, BuiltInContracts.FEES.tariff().encode(after));
+            block.put(FeeRules.TARIFF, BuiltInContracts.fees().tariff().encode(after));
         }
     }
 }

@@ -282,8 +282,10 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
-        BuiltInContracts.ACCESS.answer(
-                new AccessContract.RequireRole(sender, role, scope, amount, timestamp()), reader(AccessContract.ID));
+        BuiltInContracts.access()
+                .answer(
+                        new AccessContract.RequireRole(sender, role, scope, amount, timestamp()),
+                        reader(AccessContract.ID));
     }
 
     @Override

@@ -153,9 +153,10 @@ public record ContractSet(
             throws ContractRevert {
         if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
             String name = call instanceof Record ? call.getClass().getSimpleName() : "";
-            BuiltInContracts.ACCESS.answer(
-                    new AccessContract.RequireRunning(contract.name(), name, now),
-                    new ContractStateReader(this, AccessContract.ID, state));
+            BuiltInContracts.access()
+                    .answer(
+                            new AccessContract.RequireRunning(contract.name(), name, now),
+                            new ContractStateReader(this, AccessContract.ID, state));
         }
     }
 

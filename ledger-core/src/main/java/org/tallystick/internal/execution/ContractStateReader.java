@@ -115,8 +115,8 @@ public record ContractStateReader(
 
     @Override
     public Duration stoppedFor(Instant now) {
-        return BuiltInContracts.ACCESS.stoppedFor(
-                new ContractStateReader(contracts, AccessContract.ID, state, meter, depth), contract, now);
+        return BuiltInContracts.access()
+                .stoppedFor(new ContractStateReader(contracts, AccessContract.ID, state, meter, depth), contract, now);
     }
 
     /** The encoded calls that the contract's {@link DueQuery} lists at a time; none without such a query. */

@@ -27,7 +27,7 @@ import org.tallystick.model.Transaction;
  */
 public final class FeeRules {
     static final HashedKey TARIFF = HashedKey.of(
-            StateKey.of(FeesContract.ID, BuiltInContracts.FEES.tariff().stateKey()));
+            StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
 
     /**
      * What only the signing of rounds may use beyond the allowance. Others can make a validator's further duties fail by
@@ -76,11 +76,11 @@ public final class FeeRules {
     /** The first state of the contract {@code fees}. */
     public static Map<Bytes, Bytes> first(Economy economy, long timestamp) {
         Tariff first = new Tariff(FeesContract.asset(economy), economy.fees(), Instant.ofEpochMilli(timestamp), 0);
-        return Map.of(TARIFF.key().key(), BuiltInContracts.FEES.tariff().encode(first));
+        return Map.of(TARIFF.key().key(), BuiltInContracts.fees().tariff().encode(first));
     }
 
     static Tariff tariff(StateReads state) {
-        return BuiltInContracts.FEES
+        return BuiltInContracts.fees()
                 .tariff()
                 .get(key -> Optional.ofNullable(state.get(TARIFF)))
                 .orElseThrow();
@@ -121,7 +121,7 @@ public final class FeeRules {
         Hash party = payer.account()
                 .map(AccountId::hash)
                 .orElseGet(() -> Sha256.hash(Bytes.utf8("tallystick/allowance " + payer.organisation())));
-        StateMap<Hash, AllowanceUse> allowances = BuiltInContracts.FEES.allowances();
+        StateMap<Hash, AllowanceUse> allowances = BuiltInContracts.fees().allowances();
         long used = allowances
                 .get(state.of(FeesContract.ID), party)
                 .map(use -> use.unitsAt(time))

@@ -25,17 +25,18 @@ public final class FirstStakes {
         StateOverlay state = new StateOverlay(key -> null);
         ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
         BlockState noParent = null; // the contract asks only for its own state and the time
-        BuiltInContracts.STAKING.found(
-                genesis,
-                new ContractCallContext(
-                        ContractSet.NONE,
-                        Hash.ZERO,
-                        none,
-                        noParent,
-                        genesis.timestamp(),
-                        state,
-                        unlimited,
-                        new StateKeys.Hasher()));
+        BuiltInContracts.staking()
+                .found(
+                        genesis,
+                        new ContractCallContext(
+                                ContractSet.NONE,
+                                Hash.ZERO,
+                                none,
+                                noParent,
+                                genesis.timestamp(),
+                                state,
+                                unlimited,
+                                new StateKeys.Hasher()));
         return state.changes();
     }
 }

@@ -252,7 +252,7 @@ public final class Payers {
     private Optional<Payer> stopperWithoutMembers(Transaction body, StateReads state, long time) {
         Object call;
         try {
-            call = BuiltInContracts.ACCESS.decode(body.call());
+            call = BuiltInContracts.access().decode(body.call());
         } catch (ContractRevert malformed) {
             return Optional.empty();
         }
@@ -272,7 +272,7 @@ public final class Payers {
             return false;
         }
         try {
-            BuiltInContracts.ACCESS.answer(question, reader(AccessContract.ID, state));
+            BuiltInContracts.access().answer(question, reader(AccessContract.ID, state));
             return true;
         } catch (ContractRevert missing) {
             return false;

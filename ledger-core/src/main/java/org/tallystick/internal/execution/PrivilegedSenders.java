@@ -39,8 +39,8 @@ final class PrivilegedSenders {
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::governorsIn);
     private final StateMemo<Map<AccountId, PublicKey>> validators =
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::validatorsIn);
-    private final StateMemo<List<AccountId>> called =
-            new StateMemo<>(Genesis.STAKING_CONTRACT, BuiltInContracts.STAKING::calledAccounts);
+    private final StateMemo<List<AccountId>> called = new StateMemo<>(
+            Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().calledAccounts(state));
     private final StateMemo<Roster> roster = new StateMemo<>(MembersContract.ID, PrivilegedSenders::rosterIn);
     private final StateMemo<Map<Release, Progress>> coming =
             new StateMemo<>(RegistryContract.ID, RegistryState::coming);

@@ -38,7 +38,7 @@ final class ProvenEvents {
             throw new ContractRevert(new BridgeContract.OtherDestination()).from(BridgeContract.ID);
         }
         Hash formHash = BridgeContract.formOf(proven.eventType());
-        return BuiltInContracts.BRIDGE
+        return BuiltInContracts.bridge()
                 .codec()
                 .encode(new BridgeContract.Accept(ledger, emitter, formHash, data, proven.index(), proven.proof()));
     }

@@ -26,7 +26,7 @@ public record TokenBalances(Hash asset) {
 
     /** The state of the contract {@code token} in which accounts hold the whole supply; each more than zero. */
     public static Map<Bytes, Bytes> first(Hash asset, String symbol, Map<AccountId, Amount> balances) {
-        TokenContract token = BuiltInContracts.TOKEN;
+        TokenContract token = BuiltInContracts.token();
         Map<Bytes, Bytes> rows = new HashMap<>();
         balances.forEach((account, amount) -> rows.put(
                 token.balances().stateKey(new Holding(asset, account)),
@@ -40,8 +40,8 @@ public record TokenBalances(Hash asset) {
 
     /** The state key of an account's balance. */
     public HashedKey keyOf(AccountId account) {
-        return HashedKey.of(
-                StateKey.of(TokenContract.ID, BuiltInContracts.TOKEN.balances().stateKey(new Holding(asset, account))));
+        return HashedKey.of(StateKey.of(
+                TokenContract.ID, BuiltInContracts.token().balances().stateKey(new Holding(asset, account))));
     }
 
     public Amount get(StateReads state, AccountId account) {
@@ -54,7 +54,7 @@ public record TokenBalances(Hash asset) {
         try {
             return stored == null
                     ? Amount.ZERO
-                    : BuiltInContracts.TOKEN.balances().decode(stored);
+                    : BuiltInContracts.token().balances().decode(stored);
         } catch (MalformedException e) {
             throw new IllegalStateException("the state holds a balance that cannot be read", e);
         }
@@ -80,7 +80,7 @@ public record TokenBalances(Hash asset) {
         if (balance.isZero()) {
             state.delete(key);
         } else {
-            state.put(key, BuiltInContracts.TOKEN.balances().encode(balance));
+            state.put(key, BuiltInContracts.token().balances().encode(balance));
         }
     }
 }

@@ -83,7 +83,7 @@ final class FeeScreen {
 
     /** A candidate whose transactions are not read cannot sign a round, and is never elected. */
     private static boolean isCandidate(NodeId peer, BlockState head) {
-        return BuiltInContracts.STAKING.isElectable(head.of(Genesis.STAKING_CONTRACT), peer);
+        return BuiltInContracts.staking().isElectable(head.of(Genesis.STAKING_CONTRACT), peer);
     }
 
     void sentForged(NodeId from) {

@@ -10,6 +10,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -31,7 +32,8 @@ final class HostCopies {
         for (Contract<?> copy : copies) {
             if (!ReleaseRules.isBuiltIn(copy.id().name())) {
                 all.add(copy);
-            } else if (natives.stream().noneMatch(builtIn -> builtIn.getClass() == copy.getClass())) {
+            } else if (!BuiltInContracts.has(copy)
+                    && natives.stream().noneMatch(builtIn -> builtIn.getClass() == copy.getClass())) {
                 throw new LedgerException(copy.id() + " is the name of a built-in contract; give "
                         + copy.getClass().getName() + " another");
             }

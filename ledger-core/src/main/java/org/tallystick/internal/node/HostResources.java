@@ -62,11 +62,11 @@ public final class HostResources implements AutoCloseable {
     }
 
     /** What the built-in contracts depend on. An engine's verdicts decide outcomes, so all instances of one give the same. */
-    private record Rules(Class<?> engine, String name, boolean hasStaking) {}
+    private record Rules(Class<?> engine, String name, boolean hasStaking, List<String> contracts) {}
 
     List<Contract<?>> builtInContracts(Genesis genesis, ConsensusEngine engine) {
-        Rules rules =
-                new Rules(engine.getClass(), engine.name(), genesis.staking().isPresent());
+        Rules rules = new Rules(
+                engine.getClass(), engine.name(), genesis.staking().isPresent(), BuiltInContracts.namesFor(genesis));
         return builtIn.computeIfAbsent(rules, same -> List.copyOf(BuiltInContracts.of(genesis, engine)));
     }
 

@@ -34,7 +34,6 @@ import org.tallystick.schema.SchemaDecoder;
 final class LedgerSchemas {
     private final Genesis genesis;
     private final Versions first;
-    private final Map<String, RecordContract> builtIn = new HashMap<>();
     /** Every ledger has this contract without listing it. */
     private final SchemaDecoder batch =
             new SchemaDecoder(BuiltInContracts.BATCH.codec().schema());
@@ -54,8 +53,6 @@ final class LedgerSchemas {
     LedgerSchemas(Genesis genesis) {
         this.genesis = genesis;
         this.first = Versions.of(genesis);
-        BuiltInContracts.forSchemas()
-                .forEach(contract -> builtIn.put(contract.id().name(), contract));
     }
 
     /** See {@link org.tallystick.api.LedgerState#schemas}. */
@@ -124,7 +121,7 @@ final class LedgerSchemas {
         if (founded.isPresent()) {
             return founded.map(SchemaHistory::parse);
         }
-        RecordContract known = builtIn.get(version.name());
+        RecordContract known = BuiltInContracts.named(version.name()).orElse(null);
         if (known != null
                 && known.version() == version.version()
                 && version.code().isEmpty()) {

@@ -33,7 +33,7 @@ final class StakingAgenda {
     /** Evidence that convicts of nothing new is looked at again after this time, as a recovery may not be noted yet. */
     static final long REVIEW_MS = 60_000;
 
-    private static final StakingContract STAKING = BuiltInContracts.STAKING;
+    private static final StakingContract STAKING = BuiltInContracts.staking();
 
     /**
      * What the node knows at one moment.

@@ -104,7 +104,7 @@ final class StakingDuties {
             for (Signer key : node.signers()) {
                 Optional<Call<Void>> call = agenda.nextCall(situation, key.publicKey());
                 if (call.isPresent()) {
-                    Bytes encoded = BuiltInContracts.STAKING.codec().encode(call.get());
+                    Bytes encoded = BuiltInContracts.staking().codec().encode(call.get());
                     Transaction body = ValidatorCalls.of(view, key.publicKey(), StakingContract.ID, encoded, now);
                     return Optional.of(new Unsigned(body, key));
                 }

@@ -90,7 +90,7 @@ public final class NodeQuestions {
 
     /** The state of the staking, as a node has it. */
     public static Summary staking(NodeHandle node) throws ClusterException, InterruptedException {
-        ContractCodec codec = BuiltInContracts.STAKING.codec();
+        ContractCodec codec = BuiltInContracts.staking().codec();
         Overview query = new Overview();
         return await(
                 node,

@@ -79,7 +79,7 @@ public final class LedgerNodes implements SimNodes {
     /** Made once, as that costs more than the rest of opening a node. */
     private synchronized Contract<?> staking() {
         if (staking == null) {
-            staking = BuiltInContracts.staking(engine.engine());
+            staking = BuiltInContracts.stakingFor(engine.engine());
         }
         return staking;
     }
