@@ -24,7 +24,7 @@ public final class Pbkdf2 {
             return ((KeyParameter) generator.generateDerivedParameters(KEY_BITS)).getKey();
         } finally {
             Arrays.fill(secret, (byte) 0);
-            Arrays.fill(encoded.array(), (byte) 0);
+            encoded.put(0, secret); // now zeros
         }
     }
 }
