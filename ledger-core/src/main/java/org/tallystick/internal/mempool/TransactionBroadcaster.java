@@ -153,7 +153,7 @@ public final class TransactionBroadcaster {
                 return; // the next addition schedules it
             }
         }
-        long untilDue = late.element().due() - now;
+        long untilDue = next == null ? 0 : next.due() - now;
         plan(Duration.ofNanos(Math.max(untilDue, TOGETHER.toNanos())));
     }
 
