@@ -47,8 +47,14 @@ final class MigrationHooks {
     }
 
     private static boolean migrates(Object bean, ApplicationContext context) {
-        return HostBeans.isA(bean, LIQUIBASE)
-                || (HostBeans.isA(bean, SCRIPTS) && (hasScript("schema", context) || hasScript("data", context)));
+        return HostBeans.isA(bean, LIQUIBASE) || (HostBeans.isA(bean, SCRIPTS) && runsScripts(context));
+    }
+
+    private static boolean runsScripts(ApplicationContext context) {
+        String mode = Binder.get(context.getEnvironment())
+                .bind("spring.sql.init.mode", String.class)
+                .orElse("embedded");
+        return !mode.equalsIgnoreCase("never") && (hasScript("schema", context) || hasScript("data", context));
     }
 
     /** Every application with JDBC has the bean for scripts; one without scripts can start while its database is away. */
