@@ -82,7 +82,7 @@ list_classes() {
 
 dump_archive() {
     "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:-CreateCoredumpOnCrash -XX:SharedClassListFile="$1" \
-        -XX:SharedArchiveFile="$home/classes.jsa" -cp "$classpath" >/dev/null 2>&1
+        --enable-native-access=ALL-UNNAMED -XX:SharedArchiveFile="$home/classes.jsa" -cp "$classpath" >/dev/null 2>&1
 }
 
 install -D -m 644 -t "$home/lib" "$module/target/node.jar" "$module"/target/lib/*
@@ -105,6 +105,7 @@ else
     rm -f "$home/classes.jsa"
     echo 'This Java cannot archive classes, so the program starts more slowly.' >&2
 fi
+mkdir "$home/application"
 classpath=$classpath:$home/application/*
 write_launcher "$archive"
 rm -rf "$work"

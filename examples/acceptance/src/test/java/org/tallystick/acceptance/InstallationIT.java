@@ -23,7 +23,7 @@ class InstallationIT {
 
         assertThat(realNode).doesNotExist();
         assertThat(home.toFile().list())
-                .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "classes.jsa");
+                .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "application", "classes.jsa");
         assertThat(classesOfInit(home, "assen"))
                 .contains("org.tallystick.node.cli.Tallystick source: shared objects file")
                 .contains("org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
