@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.testkit.MockSigner;
 
 class BuiltInContractsTest {
     private final List<RecordContract> all = BuiltInContracts.with(new GovernanceContract());
@@ -38,9 +38,10 @@ class BuiltInContractsTest {
 
     @Test
     void aLedgerWithoutARegistryGetsOnlyThoseThatItLists() {
-        PublicKey key = PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]).publicKey();
+        PublicKey key = MockSigner.numbered(1).publicKey();
+        NodeId node = new NodeId(MockSigner.numbered(2).publicKey());
         Genesis genesis = Genesis.builder("plain", "bft", Instant.EPOCH)
-                .validator(new Validator("first", key, new NodeId(key)))
+                .validator(new Validator("first", key, node))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .build();
 

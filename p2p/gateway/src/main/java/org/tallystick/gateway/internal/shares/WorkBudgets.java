@@ -40,9 +40,8 @@ public final class WorkBudgets {
      */
     private static final double MAX_GROUP_IN_TIER = 1.5 + MAX_GROUP_CHARGE;
 
-    // An organisation has two groups in the reserved tier. Each adds only what it is admitted with, so that together
-    // they stay
-    // below the three allowances that would stop the others.
+    // An organisation has two groups in the reserved tier. Each adds only what it is admitted with,
+    // so that together they stay below the three allowances that would stop the others.
     private static final double MAX_GOVERNOR_IN_TIER = 1;
     private static final double MAX_STOPPERS_IN_TIER = 1.5;
 
@@ -51,6 +50,7 @@ public final class WorkBudgets {
 
     /** The name under which the usage of a whole tier is kept. */
     private static final String WHOLE_TIER = "";
+
     /**
      * Before the name of a group, for what it has added to its tier. Its own usage cannot tell that: a group that kept it above
      * the maximum would work on without ever adding again.
