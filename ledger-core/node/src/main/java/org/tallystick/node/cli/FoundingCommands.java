@@ -222,6 +222,11 @@ final class FoundingCommands {
         @Option(names = "--peers", paramLabel = "HOST:PORT,...", description = "Other nodes.")
         private String peers = "";
 
+        @Option(
+                names = "--accept-other-keys",
+                description = "Join although the genesis gives your account further keys or delegates.")
+        private boolean acceptsOtherKeys;
+
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
@@ -235,6 +240,11 @@ final class FoundingCommands {
                 throw Exit.OTHER_LEDGER.because("this node has joined another ledger; give another --directory");
             }
             MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
+            Optional<AccountId> shared = own.accountSharedBy(genesis);
+            if (shared.isPresent() && !acceptsOtherKeys) {
+                throw Exit.USAGE.because(file + " has other keys or delegates for your account " + shared.get()
+                        + ", which can act in your name; if they are yours, add --accept-other-keys");
+            }
             boolean isValidator = genesis.validators().validators().contains(own.validator());
             boolean isGovernor = genesis.governance()
                     .filter(governance -> governance.governors().contains(own.governor()))
@@ -247,7 +257,6 @@ final class FoundingCommands {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             }
-            Optional<AccountId> shared = own.accountSharedBy(genesis);
             String advice =
                     shared.map(Join::warningOfSharing).orElseGet(() -> advice(genesis, isValidator && isGovernor));
             return Reply.ok(summary(genesis) + advice)

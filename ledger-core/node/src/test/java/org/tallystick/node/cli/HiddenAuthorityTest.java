@@ -59,22 +59,34 @@ class HiddenAuthorityTest extends Terminal {
     }
 
     private String join(Genesis genesis) {
+        return ok("a", commandToJoin(genesis));
+    }
+
+    private String commandToJoin(Genesis genesis) {
         GenesisFile.save(directory.resolve("genesis.json"), genesis);
-        return ok("a", "join genesis.json " + GenesisCodec.chainId(genesis).toHex());
+        return "join genesis.json " + GenesisCodec.chainId(genesis).toHex();
     }
 
     @Test
-    void aCardWhoseAccountHasAFurtherKeyIsNotCalledUnchanged() throws MalformedException {
+    void aGenesisWithAFurtherKeyForTheOwnAccountIsJoinedOnlyOnRequest() throws MalformedException {
         PublicKey ownKey = PublicKey.parse(member("signer", "a", "keys"));
         List<PublicKey> both =
                 Stream.of(ownKey, AUTHORS_KEY.publicKey()).sorted().toList();
         founding.account(own.governor().account(), new AccountRecord(both, 1, List.of()));
 
-        assertThat(join(founding.closedNetwork().build()))
+        String join = commandToJoin(founding.closedNetwork().build());
+
+        Typed refused = type("a", join);
+        assertThat(refused.exit()).isEqualTo(Exit.USAGE);
+        assertThat(refused.err()).contains(own.governor().account().toString(), "--accept-other-keys");
+        assertThat(directory.resolve("a/genesis.json")).doesNotExist();
+
+        assertThat(ok("a", join + " --accept-other-keys"))
                 .doesNotContain("unchanged")
                 .contains("OTHER KEYS or delegates for your account "
                         + own.governor().account())
                 .contains("Accounts:   1 from the start, 1 of them with other keys or delegates");
+        assertThat(directory.resolve("a/genesis.json")).exists();
     }
 
     @Test
