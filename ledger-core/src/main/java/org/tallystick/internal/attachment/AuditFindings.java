@@ -13,7 +13,10 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
-/** The copies that other holders did not show when they were last asked, and those that have no other holder left. Thread-safe. */
+/**
+ * The copies that other holders did not show when they were last asked, and those that have no other holder left. Only attachments
+ * that this node holds are entered, so {@link SealedFiles#MAX_FILES} bounds both. Thread-safe.
+ */
 final class AuditFindings {
     private final Map<Hash, List<String>> lacking = new HashMap<>();
     private final SortedMap<String, Long> byHolder = new TreeMap<>();
