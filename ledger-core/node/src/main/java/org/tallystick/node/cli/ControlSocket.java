@@ -57,6 +57,9 @@ final class ControlSocket {
     /** Of one ledger. */
     static final int MAX_COMMANDS = 16;
 
+    /** The option that tells the node how much of a command's timeout is used up. */
+    static final String WAITED = "--waited";
+
     /** Of all tenants together, with those that wait for their {@link TenantTurns turn}. */
     private static final int MAX_COMMANDS_OF_HOST = 256;
 
@@ -231,9 +234,14 @@ final class ControlSocket {
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))
                 .toList();
+        long began = System.nanoTime();
         try (SocketChannel node = connect(settings, patience)) {
+            List<String> sent = new ArrayList<>(words);
+            if (!patience.isZero()) {
+                sent.add(0, WAITED + "=" + Duration.ofNanos(System.nanoTime() - began));
+            }
             writeCode(node, files.code());
-            write(node, List.of(files.workingDirectory(), identities, words));
+            write(node, List.of(files.workingDirectory(), identities, sent));
             List<JsonNode> answer =
                     JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(PARTS_OF_MESSAGE);
             out.write(answer.get(1).text());

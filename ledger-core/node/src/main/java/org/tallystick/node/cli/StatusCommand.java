@@ -15,6 +15,7 @@ import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** Reports the node's health; scripts and probes read the verdict from the exit code. */
 @Command(name = "status", description = "Say whether the ledger works here, and if not, what to do.")
@@ -24,25 +25,27 @@ final class StatusCommand implements Remote {
 
     private static final long POLL_MS = 100;
 
+    @ParentCommand
+    private Tallystick program;
+
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "For each step of --wait: the start, a tenant's opening, health. Default: 60.")
+            description = "The longest time that --wait takes. Default: 60.")
     private int timeout = 60;
 
     @Override
     public Duration patience() {
-        return Duration.ofSeconds(waits ? timeout : 0);
+        return program.remainderOf(Duration.ofSeconds(waits ? timeout : 0));
     }
 
     /** Waits while the health can be expected to improve by itself. */
     private void await(Ledger ledger) throws InterruptedException {
-        long began = System.nanoTime();
-        long runningSince = began;
-        while (System.nanoTime() - began < patience().toNanos()) {
+        long runningSince = System.nanoTime();
+        while (!patience().isZero()) {
             Health health = ledger.health();
             if (health instanceof Health.Running running) {
                 boolean isEarly = System.nanoTime() - runningSince < INTRODUCTIONS.toNanos();

@@ -108,6 +108,10 @@ public final class Tallystick {
     @Option(names = ASK_SETTINGS, hidden = true)
     private boolean asksSettings;
 
+    /** How long the caller has waited for this node before it could send the command. */
+    @Option(names = ControlSocket.WAITED, hidden = true)
+    private Duration waited = Duration.ZERO;
+
     @Option(
             names = {"-h", "--help"},
             scope = ScopeType.INHERIT,
@@ -115,6 +119,7 @@ public final class Tallystick {
             description = "Show this help.")
     boolean help;
 
+    private final long began = System.nanoTime();
     private final CallerFiles files;
     private final Map<String, String> environment;
     private final PrintWriter out;
@@ -149,7 +154,7 @@ public final class Tallystick {
             return List.of();
         }
 
-        /** How long to wait for a node that is still starting. */
+        /** How much longer to wait for a node that is still starting. */
         default Duration patience() {
             return Duration.ZERO;
         }
@@ -320,6 +325,12 @@ public final class Tallystick {
     private Reply runOnLedger(Remote command, Running process) throws Exception {
         RunningNode node = process.node(tenant(), command.patience());
         return asksSettings ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
+    }
+
+    /** What is left of a timeout that began where the command was typed; never negative. */
+    Duration remainderOf(Duration timeout) {
+        Duration left = timeout.minus(waited).minusNanos(System.nanoTime() - began);
+        return left.isNegative() ? Duration.ZERO : left;
     }
 
     /** The value of {@code --tenant}. */

@@ -77,10 +77,14 @@ class StatusCommandTest {
     }
 
     private static Exit status(Supplier<Projection.Lag> lag, String timeout) {
+        return run(lag, "status", "--wait", "--timeout", timeout);
+    }
+
+    private static Exit run(Supplier<Projection.Lag> lag, String... words) {
         DATABASE.lag = lag;
         StringWriter output = new StringWriter();
         int code = new Tallystick(CallerFiles.in(Path.of("/")), Map.of(), output, output, Optional.of(node))
-                .execute("status", "--wait", "--timeout", timeout);
+                .execute(words);
         return Exit.values()[code];
     }
 
@@ -102,6 +106,12 @@ class StatusCommandTest {
     void oneThatStandsStillOrFailsDoes() {
         assertThat(status(() -> behind(7), "1")).isEqualTo(Exit.ATTENTION);
         assertThat(status(() -> new Projection.Lag(7, Duration.ZERO, Optional.of("refused"), 0), "1000"))
+                .isEqualTo(Exit.ATTENTION);
+    }
+
+    @Test
+    void theWaitForTheNodeToStartCountsTowardsTheTimeout() {
+        assertThat(run(() -> behind(7), ControlSocket.WAITED + "=PT1H", "status", "--wait", "--timeout", "3600"))
                 .isEqualTo(Exit.ATTENTION);
     }
 }
