@@ -128,7 +128,24 @@ public record ChainReader(StoreReader store) {
 
     /** The hash of a final block, from its own header or from that of its child. */
     public Optional<Hash> hash(long height) {
-        return header(height).map(HeaderCodec::hash).or(() -> header(height + 1).map(BlockHeader::parent));
+        return linkedHeader(height)
+                .map(HeaderCodec::hash)
+                .or(() -> linkedHeader(height + 1).map(BlockHeader::parent));
+    }
+
+    /** The header at a height, unless it came as a step in the proof of a snapshot and no block above it confirms it. */
+    private Optional<BlockHeader> linkedHeader(long height) {
+        Optional<BlockHeader> own = header(height);
+        Optional<BlockHeader> witness = own;
+        for (long at = height; witness.filter(this::mayBeOnlyAStep).isPresent(); at++) {
+            witness = header(at + 1);
+        }
+        return witness.isPresent() ? own : Optional.empty();
+    }
+
+    private boolean mayBeOnlyAStep(BlockHeader header) {
+        return !header.configHash().equals(header.nextConfigHash())
+                && store.get(ColumnFamily.HISTORY, HistoryTree.leafKey(header.height())) == null;
     }
 
     /** Encoded headers right below a height, the highest first; fewer when some are not kept. */

@@ -1,6 +1,8 @@
 package org.tallystick.internal.chain;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
@@ -36,7 +38,7 @@ public record Snapshot(
     private static final int MAX_HEADER = 4 << 10;
     private static final int MAX_CERTIFICATE = 16 << 20;
 
-    /** Checks that history and headers are those that the header states, and copies the lists. */
+    /** Checks that history, headers and steps are those that the header states, and copies the lists. */
     public Snapshot {
         steps = List.copyOf(steps);
         below = List.copyOf(below);
@@ -51,8 +53,26 @@ public record Snapshot(
             }
             parent = ancestor.parent();
         }
+        requireOwnSteps(steps, header, below);
         if (history.size() != header.height() || !history.root().equals(header.historyRoot())) {
             throw new IllegalArgumentException("another history than that below block " + header.height());
+        }
+    }
+
+    /**
+     * A proof does not show that its steps are ancestors of its block. No signature covers the roots of a recovery block, and
+     * former validators can sign another end of their epoch.
+     */
+    private static void requireOwnSteps(List<EpochTransition> steps, BlockHeader header, List<BlockHeader> below) {
+        Map<Long, Hash> ancestors = new HashMap<>();
+        ancestors.put(header.height() - 1, header.parent());
+        below.forEach(child -> ancestors.put(child.height() - 1, child.parent()));
+        for (EpochTransition step : steps) {
+            Hash known = ancestors.get(step.last().height());
+            if (known != null && !known.equals(HeaderCodec.hash(step.last()))) {
+                throw new IllegalArgumentException(
+                        "the proof has another block " + step.last().height() + " than the headers");
+            }
         }
     }
 

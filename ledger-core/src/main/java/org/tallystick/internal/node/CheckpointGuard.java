@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Health.Failure;
-import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.execution.BlockState;
@@ -57,8 +56,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         if (!engine.finalityVerifier(trusted.config().parameters()).supportsLightClients()) {
             throw new LedgerException("the engine " + engine.name() + " does not support checkpoints");
         }
-        Hash stored = StorageException.unlessCorrupt(() -> chain.reader().header(trusted.height()))
-                .map(HeaderCodec::hash)
+        Hash stored = StorageException.unlessCorrupt(() -> chain.reader().hash(trusted.height()))
                 .orElse(trusted.block());
         if (trusted.height() > 0 && !stored.equals(trusted.block())) {
             throw new LedgerException("block " + trusted.height() + " is " + stored + " in the store, but "
