@@ -12,6 +12,7 @@ import org.tallystick.bridge.BridgeContract.BlockMark;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Epoch;
 import org.tallystick.bridge.BridgeContract.EpochEnd;
+import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.Bytes;
@@ -25,10 +26,12 @@ record ClientUpdater(RelayTarget target) {
     /** Moves the client on after a change of validators, or when a third of its trusting period has passed. */
     Client update(RelaySource source) {
         Client client = target.client();
-        if (client.latest().filter(latest -> contradicts(source, latest)).isPresent()) {
-            reportFork(source, client);
-        }
         long head = source.height();
+        if (client.latest()
+                .filter(latest -> latest.height() > head || contradicts(source, client.epoch(), latest))
+                .isPresent()) {
+            reportAnyFork(source, client);
+        }
         Instant due = client.trustedUntil()
                 .minus(client.trustingPeriod().multipliedBy(2).dividedBy(3));
         boolean isWanted = source.ledger().config().epoch() > client.epoch()
@@ -76,34 +79,48 @@ record ClientUpdater(RelayTarget target) {
         return new Proof(steps, next.last(), next.certificate(), Optional.empty(), List.of()).toBytes();
     }
 
-    /** Whether the source's chain cannot have a block. One above its head is judged by the head. */
-    private static boolean contradicts(RelaySource source, BlockMark trusted) {
+    /** Whether the source's chain cannot have a block of an epoch. One above its head is judged by its epoch and by the head. */
+    private static boolean contradicts(RelaySource source, long epoch, BlockMark trusted) {
+        boolean hasEpochEnded =
+                source.ledger().config().epoch() > epoch; // read first, so its end is not above the head
         long head = source.height();
         if (trusted.height() <= head) {
             return source.blockHash(trusted.height())
                     .filter(hash -> !hash.equals(trusted.block()))
                     .isPresent();
         }
-        return source.block(head)
-                .filter(block -> BlockMark.of(block.block().header()).conflictsWith(trusted))
-                .isPresent();
+        return hasEpochEnded
+                || source.block(head)
+                        .filter(block -> BlockMark.of(block.block().header()).conflictsWith(trusted))
+                        .isPresent();
     }
 
     /** The evidence begins in the first epoch of which the client has a false block, as its validators are still the true ones. */
-    private void reportFork(RelaySource source, Client client) {
+    private void reportAnyFork(RelaySource source, Client client) {
         for (long epoch = client.firstEpoch(); epoch <= client.epoch(); epoch++) {
             BlockMark trusted = target.ask(new BridgeContract.EpochOf(target.sourceName(), epoch))
                     .flatMap(Epoch::end)
                     .map(EpochEnd::last)
                     .or(client::latest)
                     .orElseThrow();
-            if (contradicts(source, trusted)) {
+            if (contradicts(source, epoch, trusted)) {
                 ProofRequest own = ProofRequest.block(Math.min(trusted.height(), source.height()));
-                Bytes evidence = source.prove(own, epoch).resultOrThrow().toBytes();
+                Bytes evidence = evidenceIn(source.prove(own, epoch).resultOrThrow());
                 target.call(new BridgeContract.ReportFork(target.sourceName(), epoch, List.of(evidence)));
                 throw new LedgerException("that ledger has forked at or below block " + trusted.height());
             }
         }
+    }
+
+    /** If the true epoch has ended below the false block, its last block is the evidence. Later steps might not fit a call. */
+    private static Bytes evidenceIn(Proof own) {
+        if (own.steps().isEmpty()) {
+            return own.toBytes();
+        } else if (RecoveryCertificate.standsBeside(own.steps().get(0).last())) {
+            throw new LedgerException("the light client follows validators that a recovery has replaced; the governors"
+                    + " must register a checkpoint from after it with bridge Register");
+        }
+        return piece(own, 0, 0);
     }
 
     /** Proves the schema of the source's version that has a route's event in the target's form, unless that is proven. */
