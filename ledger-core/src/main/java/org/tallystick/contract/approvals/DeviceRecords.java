@@ -77,7 +77,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
 
     /**
      * Ends the confirmation of a device and of its keys. The sender is a registrar or the governors. Two persons can confirm
-     * the device again.
+     * the device again. For a key that a device vouches for, it ends that too.
      */
     @AlwaysPossible
     @Label(in = "en", value = "Withdraw the device {device} in \"{scope}\".")

@@ -81,7 +81,8 @@ record DeviceRules(
             Enrolments.requireRegistrar(context, call.scope());
         }
         Enrolment key = new Enrolment(call.scope(), call.device());
-        if (devices.get(context, key).isPresent()) {
+        if (vouchers.get(context, key).isPresent() || devices.get(context, key).isPresent()) {
+            vouchers.remove(context, key); // or it would go on counting through the device that vouches for it
             store(context, key, DeviceState.WITHDRAWN, List.of());
         }
     }

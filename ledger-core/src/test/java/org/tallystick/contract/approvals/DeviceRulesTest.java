@@ -131,6 +131,18 @@ class DeviceRulesTest {
     }
 
     @Test
+    void aWithdrawnKeyDoesNotCountThroughTheDeviceThatVouchedForIt() throws ContractRevert {
+        AccountId signIn = loginOn(town.anna, "anna's sign-in", "anna");
+        AccountId phone = town.officer("anna's phone", "anna");
+        bench.call(town.registrar, town.vouching(town.anna, phone));
+
+        bench.decide(new WithdrawDevice(SCOPE, signIn), new WithdrawDevice(SCOPE, phone));
+
+        assertThat(List.of(isConfirmed(signIn), isConfirmed(phone))).containsOnly(false);
+        assertThat(isConfirmed(town.anna)).isTrue();
+    }
+
+    @Test
     void theGovernorsAreTheWayBack() throws ContractRevert {
         bench.decide(new WithdrawDevice(SCOPE, town.anna), new WithdrawDevice(SCOPE, town.bram));
         AccountId anna = loginOn(laptop, "anna's sign-in", "anna");
