@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.model.SafeText;
 
 /**
  * The provider's metadata (OpenID Connect Discovery 1.0). It is read when first needed, so an application starts while its
@@ -47,7 +48,10 @@ final class ProviderDiscovery {
             try {
                 last = new Reading(Optional.of(read()), clock.instant().plus(LIFETIME));
             } catch (IOException | ParseException | IllegalArgumentException e) {
-                LOG.warn("Staff cannot sign in: the metadata of {} is not usable: {}", issuer, e.toString());
+                LOG.warn(
+                        "Staff cannot sign in: the metadata of {} is not usable: {}",
+                        issuer,
+                        SafeText.line(e.toString()));
                 last = new Reading(Optional.empty(), clock.instant().plus(PAUSE_AFTER_FAILURE));
             }
         }

@@ -27,6 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.application.internal.signin.SignInRefusal;
 import org.tallystick.application.signin.IdentityProvider;
+import org.tallystick.model.SafeText;
 
 /** The authorization code flow of OpenID Connect. No code, token or claim reaches the log. Thread-safe. */
 public final class RelyingParty implements IdentityProvider {
@@ -108,10 +109,10 @@ public final class RelyingParty implements IdentityProvider {
         try {
             return identify(provider, attempt, redeem(provider, attempt, code));
         } catch (IOException e) {
-            LOG.warn("Staff cannot sign in: {} is not available: {}", settings.issuer(), e.toString());
+            LOG.warn("Staff cannot sign in: {} is not available: {}", settings.issuer(), SafeText.line(e.toString()));
             throw SignInRefusal.PROVIDER_UNAVAILABLE.exception();
         } catch (BadJOSEException | JOSEException e) {
-            LOG.warn("A token of {} was rejected: {}", settings.issuer(), e.getMessage());
+            LOG.warn("A token of {} was rejected: {}", settings.issuer(), SafeText.line(e.getMessage()));
             throw SignInRefusal.BAD_TOKEN.exception();
         } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
             // The message of a parser can quote the token.
@@ -136,7 +137,10 @@ public final class RelyingParty implements IdentityProvider {
         }
         String error = response.toErrorResponse().getErrorObject().getCode();
         if (!"invalid_grant".equals(error)) { // which every stranger can cause with a made-up code
-            LOG.warn("{} refuses this client with {}; check its id and its key or secret", settings.issuer(), error);
+            LOG.warn(
+                    "{} refuses this client with {}; check its id and its key or secret",
+                    settings.issuer(),
+                    SafeText.line(error));
         }
         throw SignInRefusal.PROVIDER_REFUSED.exception();
     }
