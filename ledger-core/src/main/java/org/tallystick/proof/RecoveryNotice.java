@@ -1,5 +1,6 @@
 package org.tallystick.proof;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -36,10 +37,11 @@ public record RecoveryNotice(Hash id, RecoveryStatement statement, List<Governor
         return new RecoveryNotice(certificate.statement().id(chainId), certificate.statement(), signers);
     }
 
-    /** This recovery in English, as a phrase without a full stop: its id, block, signers and new validators. */
+    /** This recovery in English, as a phrase without a full stop: its id, block, time, signers and new validators. */
     public String describe() {
         List<Validator> validators = statement.config().validators().validators();
-        return "recovery " + id + " after block " + statement.height() + ", by which the governors of epoch "
+        return "recovery " + id + " after block " + statement.height() + ", dated "
+                + Instant.ofEpochMilli(statement.timestamp()) + ", by which the governors of epoch "
                 + (statement.config().epoch() - 1) + " "
                 + listed(signers.stream().map(Governor::name).toList()) + " appoint the validators "
                 + listed(validators.stream().map(Validator::name).toList());

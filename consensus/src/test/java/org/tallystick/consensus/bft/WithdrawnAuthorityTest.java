@@ -131,7 +131,7 @@ class WithdrawnAuthorityTest {
 
         assertThat(fromGenesis().verify(file)).isInstanceOfSatisfying(Rejected.class, rejected -> {
             assertThat(rejected.reason()).isEqualTo(Reason.RECOVERY_NOT_ACCEPTED);
-            assertThat(rejected.message()).contains(id.toHex(), "after block 0", "(2: \"g501\", \"g502\")");
+            assertThat(rejected.message()).contains(id.toHex(), "after block 0, dated 20", "(2: \"g501\", \"g502\")");
         });
         assertRejected(accepting(fromGenesis(), 2).verify(file), Reason.RECOVERY_NOT_ACCEPTED);
         assertThat(accepting(fromGenesis(), 1).verify(file)).isInstanceOfSatisfying(Verified.class, verified -> {
