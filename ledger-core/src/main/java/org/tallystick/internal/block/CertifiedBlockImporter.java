@@ -70,6 +70,11 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     @Override
+    public void forked(Failure failure) {
+        worker.onLedgerThread(() -> forked.accept(failure));
+    }
+
+    @Override
     public void soon(ProposedBlock block) {
         worker.prepare(block);
     }

@@ -2,6 +2,7 @@ package org.tallystick.internal.sync;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.tallystick.api.Health.Failure;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -26,6 +27,9 @@ public interface BlockImporter {
      * @param done receives the result, on an unspecified thread
      */
     void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done);
+
+    /** Stops the node, since a certified history contradicts its final blocks. */
+    void forked(Failure failure);
 
     /** A block will be imported soon: what can be checked beside the import of others may be, and remembered. */
     default void soon(ProposedBlock block) {}

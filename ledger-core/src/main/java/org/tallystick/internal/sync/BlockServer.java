@@ -87,7 +87,9 @@ public final class BlockServer {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());
             return SyncCodec.answer(orDamaged(
-                    () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch()), OptionalLong.empty(), none));
+                    () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks()),
+                    OptionalLong.empty(),
+                    none));
         } else if (request instanceof SyncCodec.StateMessage state) {
             return SyncCodec.answer(snapshots.part(party, state.id(), state.root(), state.place()));
         }

@@ -136,7 +136,9 @@ final class SnapshotDownloader {
                 port.send(
                         peer,
                         SyncCodec.snapshotRequest(
-                                server.id, trust.trusted().config().epoch()));
+                                server.id,
+                                trust.trusted().config().epoch(),
+                                trust.trusted().height() + 1));
             }
         }
         if (chosen == null && !offers.isEmpty() && rounds > 2) {

@@ -153,7 +153,7 @@ public final class SnapshotServer {
     }
 
     /** The newest snapshot there is; on the thread. */
-    OfferMessage offer(Object party, long id, long sinceEpoch) {
+    OfferMessage offer(Object party, long id, long sinceEpoch, long blocksOfPeer) {
         long now = runtime.nanoTime();
         wantedUntil = now + WANTED_NANOS;
         tidy(now);
@@ -167,14 +167,28 @@ public final class SnapshotServer {
         }
         Kept offered = kept.getFirst();
         use(offered, party, now);
-        ProofRequest request = ProofRequest.block(offered.view.head().height()).since(sinceEpoch);
-        ProofResult proof = ProofMaker.make(offered.view, ContractSet.NONE, request);
+        ProofResult proof = prove(offered.view, sinceEpoch, blocksOfPeer);
         Optional<Bytes> history = ProofMaker.historyBelow(offered.view);
         List<Bytes> headers = new ChainReader(offered.view.snapshot())
                 .headersBelow(offered.view.head().height(), Snapshot.HEADERS_BELOW);
         return proof instanceof ProofResult.Made made && history.isPresent()
                 ? new OfferMessage(id, made.proof().toBytes(), history.get(), headers)
                 : OfferMessage.none(id);
+    }
+
+    /** Proves a view's block, and if that history is kept here, the root with which the peer compares its own blocks. */
+    private static ProofResult prove(ChainView view, long sinceEpoch, long blocksOfPeer) {
+        if (blocksOfPeer > 1) {
+            ProofRequest withHistory = ProofRequest.history(blocksOfPeer).since(sinceEpoch);
+            Optional<ProofResult> made = StorageException.unlessCorrupt(
+                            () -> Optional.of(ProofMaker.make(view, ContractSet.NONE, withHistory)))
+                    .filter(ProofResult.Made.class::isInstance);
+            if (made.isPresent()) {
+                return made.get();
+            }
+        }
+        return ProofMaker.make(
+                view, ContractSet.NONE, ProofRequest.block(view.head().height()).since(sinceEpoch));
     }
 
     /** The part of a snapshot at a place of the trie; on the thread. */

@@ -3,9 +3,11 @@ package org.tallystick.internal.sync;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.api.Health.Failure;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
@@ -29,8 +31,26 @@ record SnapshotTrust(ChainSynchronizer.Tools tools) {
                 tools.config().get()));
     }
 
-    /** Whether the operator agrees with an offer that follows from the head. A checkpoint vouches for earlier recoveries. */
+    /** Whether the node may take an offer. Fails the node if a trusted one proves that its own blocks are of another branch. */
     boolean accepts(Verified offer) {
+        if (!isTrusted(offer)) {
+            return false;
+        }
+        BlockState head = tools.chain().head();
+        Hash own = head.history().root();
+        for (Claim claim : offer.proof().claims()) {
+            if (claim instanceof Claim.Continues history
+                    && history.size() == head.history().size()
+                    && !history.root().equals(own)) {
+                tools.importer().forked(new Failure.Diverged(head.height(), "history", history.root(), own));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the operator agrees with an offer that follows from the head. A checkpoint vouches for earlier recoveries. */
+    private boolean isTrusted(Verified offer) {
         Optional<Checkpoint> checkpoint = checkpointAhead();
         if (checkpoint.isEmpty()) {
             return hasConsent(offer);

@@ -40,7 +40,7 @@ final class SyncCodec {
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}
 
-    record SnapshotMessage(long id, long sinceEpoch) implements Request {}
+    record SnapshotMessage(long id, long sinceEpoch, long ownBlocks) implements Request {}
 
     record StateMessage(long id, Hash root, TriePrefix place) implements Request {}
 
@@ -119,9 +119,12 @@ final class SyncCodec {
                 .toByteArray();
     }
 
-    static byte[] snapshotRequest(long id, long sinceEpoch) {
+    static byte[] snapshotRequest(long id, long sinceEpoch, long ownBlocks) {
         return SyncRequest.newBuilder()
-                .setSnapshot(SnapshotRequest.newBuilder().setId(id).setSinceEpoch(sinceEpoch))
+                .setSnapshot(SnapshotRequest.newBuilder()
+                        .setId(id)
+                        .setSinceEpoch(sinceEpoch)
+                        .setOwnBlocks(ownBlocks))
                 .build()
                 .toByteArray();
     }
@@ -148,7 +151,9 @@ final class SyncCodec {
                         throw new MalformedException("a request for a snapshot with an epoch out of bounds");
                     }
                     yield new SnapshotMessage(
-                            request.getSnapshot().getId(), request.getSnapshot().getSinceEpoch());
+                            request.getSnapshot().getId(),
+                            request.getSnapshot().getSinceEpoch(),
+                            request.getSnapshot().getOwnBlocks());
                 }
                 case STATE -> readStateRequest(request.getState());
                 case WHAT_NOT_SET -> throw new MalformedException("a request for nothing");

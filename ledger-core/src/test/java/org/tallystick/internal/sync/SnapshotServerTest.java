@@ -36,7 +36,7 @@ class SnapshotServerTest {
     private Hash nextSnapshot(String party) {
         chain.extend(ChainWorkload.next(chain.head()), Bytes.utf8("proof"));
         scheduler.run(Duration.ofSeconds(2).toNanos());
-        server.offer(party, 1, 0);
+        server.offer(party, 1, 0, 1);
         return chain.head().header().stateRoot();
     }
 

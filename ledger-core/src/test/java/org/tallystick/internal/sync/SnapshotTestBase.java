@@ -171,7 +171,7 @@ abstract class SnapshotTestBase {
 
         private SyncCodec.Response honest(Peer peer, SyncCodec.Request request) {
             return request instanceof SyncCodec.SnapshotMessage snapshot
-                    ? peer.server.offer("joiner", snapshot.id(), snapshot.sinceEpoch())
+                    ? peer.server.offer("joiner", snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks())
                     : part(peer, (SyncCodec.StateMessage) request);
         }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.api.Health.Failure;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.crypto.SignatureVerifier;
@@ -105,6 +106,11 @@ abstract class SynchronizerTestBase {
             } else {
                 underWay.add(done);
             }
+        }
+
+        @Override
+        public void forked(Failure failure) {
+            throw new AssertionError(failure);
         }
 
         @Override
