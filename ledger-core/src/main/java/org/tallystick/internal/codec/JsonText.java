@@ -40,6 +40,20 @@ public final class JsonText {
         return StrictJson.parse(utf8);
     }
 
+    /**
+     * Reads a client's text. A value of two bytes can take over a hundred in memory, so a limit on the bytes is not enough.
+     *
+     * @param maxValues counts objects and lists too
+     */
+    public static JsonNode parse(String text, int maxValues) throws MalformedException {
+        return StrictJson.parse(text, maxValues);
+    }
+
+    /** The same for bytes, which must be UTF-8. */
+    public static JsonNode parse(byte[] utf8, int maxValues) throws MalformedException {
+        return StrictJson.parse(utf8, maxValues);
+    }
+
     /** As {@link #print(Object)}, in one line without spaces; null is allowed. */
     public static String compact(Object value) {
         StringBuilder out = new StringBuilder(EXPECTED_LENGTH);

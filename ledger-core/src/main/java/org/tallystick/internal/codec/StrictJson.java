@@ -35,14 +35,21 @@ final class StrictJson {
     private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,18}");
 
     private final String source;
+    private final int maxValues;
     private int position;
+    private int values;
 
-    private StrictJson(String source) {
+    private StrictJson(String source, int maxValues) {
         this.source = source;
+        this.maxValues = maxValues;
     }
 
     /** Reads bytes of UTF-8. */
     static JsonNode parse(byte[] utf8) throws MalformedException {
+        return parse(utf8, MAX_BYTES);
+    }
+
+    static JsonNode parse(byte[] utf8, int maxValues) throws MalformedException {
         requireSize(utf8.length);
         CharsetDecoder decoder = StandardCharsets.UTF_8
                 .newDecoder()
@@ -56,12 +63,16 @@ final class StrictJson {
             throw new MalformedException(JsonNode.where(text, text.length(), JsonPath.ROOT) + "byte " + in.position()
                     + " begins no UTF-8 character; the file must be UTF-8");
         }
-        return new StrictJson(text).document();
+        return new StrictJson(text, maxValues).document();
     }
 
     static JsonNode parse(String text) throws MalformedException {
+        return parse(text, MAX_BYTES);
+    }
+
+    static JsonNode parse(String text, int maxValues) throws MalformedException {
         requireSize(text.getBytes(StandardCharsets.UTF_8).length);
-        return new StrictJson(text).document();
+        return new StrictJson(text, maxValues).document();
     }
 
     private static void requireSize(int size) throws MalformedException {
@@ -88,6 +99,9 @@ final class StrictJson {
         char next = peek();
         if ((next == '{' || next == '[') && depth >= MAX_DEPTH) {
             throw error(path, "more than " + MAX_DEPTH + " nested objects and lists");
+        }
+        if (++values > maxValues) {
+            throw error(path, "more than " + maxValues + " values");
         }
         Object value = switch (next) {
             case '{' -> object(path, depth);

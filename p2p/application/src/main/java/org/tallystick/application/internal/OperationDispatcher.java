@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -59,6 +61,8 @@ final class OperationDispatcher {
     /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
     private static final int MAX_OF_KNOWN = 100_000;
 
+    private static final int MAX_SMALL_JSON = 8 << 10;
+
     private static final int WORKERS_FOR_GUESTS = 24;
     private static final int WORKERS_FOR_REGULARS = 24;
     private static final int WORKERS_FOR_ADMITTED = 32;
@@ -76,6 +80,8 @@ final class OperationDispatcher {
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
+    private final Lock parsingForStaff = new ReentrantLock(/* fair= */ true);
+    private final Lock parsingForOthers = new ReentrantLock(/* fair= */ true);
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
     private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
@@ -141,7 +147,7 @@ final class OperationDispatcher {
 
     private CompletableFuture<Bytes> read(Registered operation, Caller caller, Bytes json) {
         admit(operation, caller);
-        Object asked = parse(operation.type(), json.toUtf8());
+        Object asked = parse(operation.type(), json.toUtf8(), caller);
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
             CompletableFuture<Bytes> answer =
@@ -168,7 +174,7 @@ final class OperationDispatcher {
 
     /** A repetition is answered before the access rule is asked: the first arrival may have ended the caller's right. */
     private CompletableFuture<Bytes> write(Registered operation, Caller caller, Bytes json) {
-        SignedWrite write = (SignedWrite) parse(SignedWrite.class, json.toUtf8());
+        SignedWrite write = (SignedWrite) parse(SignedWrite.class, json.toUtf8(), caller);
         Intent intent = write.intent(kit.organisation(), operation.name());
         IntentId id = new IntentId(caller.caller(), intent.number());
         Optional<CompletableFuture<Bytes>> earlier = recent.find(id, intent);
@@ -186,7 +192,7 @@ final class OperationDispatcher {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        Object asked = parse(operation.type(), write.body());
+        Object asked = parse(operation.type(), write.body(), caller);
         return recent.once(
                 id, intent, () -> guarded(operation, caller, () -> carryOut(operation, asked, caller, signed)));
     }
@@ -273,6 +279,20 @@ final class OperationDispatcher {
             return work.get();
         } catch (RuntimeException e) {
             throw HandlerFaults.forCaller(operation.name(), e, caller.isStaff());
+        }
+    }
+
+    /** Parsing can take a hundred times the memory of the text, so large requests take turns. Staff wait only for staff. */
+    private Object parse(Class<?> type, String json, Caller caller) {
+        if (json.length() <= MAX_SMALL_JSON) {
+            return parse(type, json);
+        }
+        Lock turn = caller.isStaff() ? parsingForStaff : parsingForOthers;
+        turn.lock();
+        try {
+            return parse(type, json);
+        } finally {
+            turn.unlock();
         }
     }
 

@@ -37,9 +37,12 @@ import org.tallystick.schema.ValueJson;
 /**
  * The reading half of {@link TypedJson}. Errors name the declared field and what it needs, and nothing of the input.
  *
- * @param isStrict whether a member that the record lacks is an error
+ * @param isStrict for a request: limits hold, and a member that the record lacks is an error
  */
 record TypedJsonReader(boolean isStrict) {
+    /** They take about 10 MB while they are read. */
+    private static final int MAX_VALUES_OF_REQUEST = 50_000;
+
     private static final Map<Class<?>, Basic> SCALARS = Map.ofEntries(
             Map.entry(long.class, Basic.LONG),
             Map.entry(Long.class, Basic.LONG),
@@ -81,10 +84,11 @@ record TypedJsonReader(boolean isStrict) {
     Object read(Type type, String json) throws MalformedException {
         Object plain;
         try {
-            JsonNode root = JsonText.parse(json);
+            JsonNode root = isStrict ? JsonText.parse(json, MAX_VALUES_OF_REQUEST) : JsonText.parse(json);
             plain = withNulls(root);
         } catch (MalformedException e) { // its message quotes the text
-            throw new MalformedException("this is not JSON of at most 4 MiB, with whole numbers only");
+            throw new MalformedException("this is not JSON of at most 4 MiB, with whole numbers only"
+                    + (isStrict ? ", and at most " + MAX_VALUES_OF_REQUEST + " values" : ""));
         }
         Declared declared = new Declared(type, Map.of());
         return value(declared, plain, declared.raw().getSimpleName());

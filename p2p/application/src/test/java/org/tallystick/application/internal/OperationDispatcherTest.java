@@ -42,6 +42,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
+import org.tallystick.testkit.Allocation;
 
 /** The checks and seats of callers who are not staff, on a scripted ledger. A handler that makes another call keeps its seat meanwhile. */
 class OperationDispatcherTest {
@@ -256,5 +257,17 @@ class OperationDispatcherTest {
         });
 
         assertThat(served).containsExactly("all shops");
+    }
+
+    @Test
+    void aStrangersTinyValuesDoNotFillTheMemory() {
+        Bytes json = Bytes.utf8("[" + "[[[[0]]]],".repeat(300_000) + "0]");
+        Registered forbidden = new Registered(Complain.class, true, Access.of(caller -> false), (asked, request) -> "");
+        SignedInCaller stranger = new SignedInCaller(GUEST, List.of("address"));
+
+        long allocated = Allocation.during(() -> assertThatThrownBy(() -> dispatcher.answer(forbidden, stranger, json))
+                .isInstanceOf(IllegalArgumentException.class));
+
+        assertThat(allocated).isLessThan(10L * json.size());
     }
 }

@@ -66,7 +66,7 @@ class TypedJsonTest {
                 "{\"age\":20,\"secret\":1}", "Adult has only the members [age]",
                 "{\"age\":201}", "Adult must be a valid Adult",
                 "[\"secret\"]", "Adult must be an object",
-                "{secret", "this is not JSON of at most 4 MiB, with whole numbers only");
+                "{secret", "this is not JSON of at most 4 MiB, with whole numbers only, and at most 50000 values");
         errors.forEach((json, message) -> assertThatThrownBy(() -> TypedJson.read(Adult.class, json))
                 .hasMessage(message)
                 .hasNoCause());

@@ -25,6 +25,9 @@ import org.tallystick.model.Bytes;
 public record AuthorizedRequest(
         GatewayRequest head, Optional<AccountId> reader, GatewayPayer payer, RequestProgress progress) {
 
+    /** More than a body can have unless the ledger allows larger transactions than by default. */
+    private static final int MAX_JSON_VALUES = 150_000;
+
     /** A request without a reader, for which its address pays. */
     public static AuthorizedRequest anonymous(GatewayRequest head, RequestProgress progress) {
         return new AuthorizedRequest(head, Optional.empty(), head.address(), progress);
@@ -41,7 +44,7 @@ public record AuthorizedRequest(
 
     /** Parses the body. A body can be taken only once. */
     public JsonNode takeJson() throws MalformedException {
-        return JsonText.parse(takeBody());
+        return JsonText.parse(takeBody(), MAX_JSON_VALUES);
     }
 
     /**
