@@ -86,10 +86,12 @@ public final class BlockServer {
     private byte[] answer(Object party, SyncCodec.Request request) {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());
-            return SyncCodec.answer(orDamaged(
+            byte[] offer = SyncCodec.answer(orDamaged(
                     () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks()),
                     OptionalLong.empty(),
                     none));
+            // The peer chooses how many epochs the proof spans, and a transport throws on a message that is too large.
+            return offer.length <= MessageKind.SYNC_RESPONSE.maxBytes() ? offer : SyncCodec.answer(none);
         } else if (request instanceof SyncCodec.StateMessage state) {
             return SyncCodec.answer(snapshots.part(party, state.id(), state.root(), state.place()));
         }

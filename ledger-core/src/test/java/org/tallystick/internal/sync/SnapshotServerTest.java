@@ -11,7 +11,13 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
@@ -68,5 +74,23 @@ class SnapshotServerTest {
         }
 
         assertThat(serves(HOSTILE, finished)).isFalse();
+    }
+
+    /** Three large certificates stand for thousands of epochs with many validators. */
+    @Test
+    void aProofThatFitsNoMessageIsNotOffered() {
+        Bytes certificate = Bytes.wrap(new byte[MessageKind.SYNC_RESPONSE.maxBytes() / 3]);
+        for (long epoch = 1; epoch <= 3; epoch++) {
+            LedgerConfig next = new LedgerConfig(new Generators(epoch).validators(epoch, 4), Parameters.DEFAULT);
+            chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), certificate);
+        }
+        List<Integer> sizes = new ArrayList<>();
+        BlockServer blocks = new BlockServer(
+                runtime, chain, (peer, answer) -> sizes.add(answer.length), (peer, reason) -> {}, height -> {});
+
+        blocks.request(new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0));
+        scheduler.run(Duration.ofSeconds(1).toNanos());
+
+        assertThat(sizes).containsExactly(SyncCodec.answer(SyncCodec.OfferMessage.none(1)).length);
     }
 }
