@@ -80,9 +80,11 @@ final class EpochSteps {
 
     /** The configuration that follows the last block of an epoch, if it can be read; nothing for one that ends none. */
     static Optional<LedgerConfig> after(StoreReader store, BlockHeader last) {
-        boolean endsEpoch = !last.configHash().equals(last.nextConfigHash());
+        if (last.configHash().equals(last.nextConfigHash())) {
+            return Optional.empty();
+        }
         long height = 0;
-        for (long epoch = 1; endsEpoch && height < last.height(); epoch++) {
+        for (long epoch = epochOf(store, last.height()) + 1; height < last.height(); epoch++) {
             try {
                 byte[] stored = store.get(ColumnFamily.META, key(epoch));
                 if (stored == null) {
@@ -100,6 +102,23 @@ final class EpochSteps {
             }
         }
         return Optional.empty();
+    }
+
+    /** The epoch of a block, or an earlier one if records are damaged. Peers can ask for any block, so this skips most records. */
+    private static long epochOf(StoreReader store, long height) {
+        long epoch = 0;
+        for (long stride = Long.highestOneBit(height); stride > 0; stride /= 2) {
+            if (hasBegun(store, epoch + stride, height)) {
+                epoch += stride;
+            }
+        }
+        return epoch;
+    }
+
+    private static boolean hasBegun(StoreReader store, long epoch, long height) {
+        return StorageException.unlessCorrupt(() -> read(store, epoch))
+                .filter(change -> change.height() < height)
+                .isPresent();
     }
 
     /** What is noted of the beginning of an epoch. */

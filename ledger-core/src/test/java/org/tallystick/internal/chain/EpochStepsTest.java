@@ -2,9 +2,12 @@ package org.tallystick.internal.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.BlockHeader;
@@ -15,8 +18,10 @@ import org.tallystick.model.Parameters;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class EpochStepsTest {
@@ -96,5 +101,26 @@ class EpochStepsTest {
         store.commit(new WriteBatch().delete(ColumnFamily.HEADERS, Columns.height(9)));
         assertThat(EpochSteps.between(store, 0, headers.get(25))).isEmpty();
         assertThat(EpochSteps.between(store, 1, headers.get(25))).isPresent();
+    }
+
+    @Test
+    void theEndOfALateEpochIsFoundInFewReads() {
+        LedgerStore aged = new InMemoryStorage().open(GenesisCodec.chainId(ChainWorkload.genesis()), 1);
+        FinalChain chain = FinalChain.open(aged, ChainWorkload.genesis());
+        AtomicInteger reads = new AtomicInteger();
+        StoreReader counting = (StoreReader) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StoreReader.class}, (proxy, method, values) -> {
+                    reads.incrementAndGet();
+                    return method.invoke(aged, values);
+                });
+
+        for (long epoch = 1; epoch <= 50; epoch++) {
+            LedgerConfig next = new LedgerConfig(generators.validators(epoch, 1), Parameters.DEFAULT);
+            chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), Bytes.utf8("proof"));
+            reads.set(0);
+            assertThat(EpochSteps.after(counting, chain.head().header())).contains(next);
+        }
+
+        assertThat(reads).hasValueLessThan(10);
     }
 }
