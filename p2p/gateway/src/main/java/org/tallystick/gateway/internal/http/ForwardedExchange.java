@@ -54,6 +54,7 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
     private final ExchangeListener listener;
 
     private Optional<Channel> upstream = Optional.empty();
+    private Optional<Supplier<FullHttpRequest>> unsent = Optional.empty(); // has the body, so a cancel drops it
     private Consumer<Channel> whenReusable = Channel::close;
     private boolean mayHaveActed;
     private boolean hasBegunAnswer;
@@ -79,6 +80,7 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
      */
     void begin(CompletableFuture<Channel> connection, Supplier<FullHttpRequest> request, Consumer<Channel> putBack) {
         whenReusable = putBack;
+        unsent = Optional.of(request);
         connection.whenCompleteAsync(
                 (channel, fault) -> {
                     if (fault != null) {
@@ -87,7 +89,7 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
                     } else if (isCancelled) {
                         putBack.accept(channel);
                     } else {
-                        send(channel, request);
+                        send(channel, unsent.orElseThrow());
                     }
                 },
                 loop());
@@ -189,6 +191,7 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
     /** Ends the exchange. The other process sees a client that has hung up, and frees the request. Idempotent. */
     void cancel() {
         isCancelled = true;
+        unsent = Optional.empty();
         Optional<Channel> open = upstream;
         upstream = Optional.empty();
         open.ifPresent(Channel::close);

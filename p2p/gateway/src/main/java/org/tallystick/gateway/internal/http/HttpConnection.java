@@ -251,7 +251,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         incoming.dropBody();
         incoming.progress().dropWork();
-        if (!(reply instanceof ForwardedBody)) { // which keeps its memory until the other process answers
+        if (!(reply instanceof ForwardedBody)) { // which keeps its memory until the request ends
             lease.releaseBytes();
         }
         if (fault != null) {
@@ -345,7 +345,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     @Override
     public void onProgress() {
         lease.settle();
-        lease.releaseBytes();
         enter(ConnectionStage.FORWARDING);
     }
 
@@ -369,7 +368,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     public void onWritten(boolean staysOpen) {
         hasAnswered = true;
         lease.settle();
-        lease.releaseBytes();
         if (gate.isDiscarding()) { // closing with unread input would reset the connection, and lose the answer
             enter(ConnectionStage.LINGERING);
         } else if (staysOpen) {
@@ -382,7 +380,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
+    /** The request keeps its reply, which is an answer or a forwarded body. So that memory counts until now. */
     private void forgetRequest() {
+        lease.releaseBytes();
         request.ifPresent(incoming -> {
             incoming.dropBody();
             incoming.progress().end();

@@ -3,6 +3,7 @@ package org.tallystick.gateway.internal.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -20,6 +21,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.NetUtil;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,5 +146,29 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
         upstream.close();
 
         assertThat(heard).containsExactly(expected);
+    }
+
+    private WeakReference<Bytes> beginWithBody(ForwardedExchange exchange, CompletableFuture<Channel> connection) {
+        Bytes body = Bytes.utf8("{}");
+        exchange.begin(
+                connection,
+                () -> Forwarder.requestFor("/", head(HttpMethod.POST), body, InetAddress.getLoopbackAddress()),
+                channel -> heard.add("reusable"));
+        return new WeakReference<>(body);
+    }
+
+    @Test
+    void aClientThatHangsUpLeavesNoBodyWaitingForAConnection() {
+        CompletableFuture<Channel> connection = new CompletableFuture<>();
+        ForwardedExchange exchange = new ForwardedExchange(client, head(HttpMethod.POST), this);
+        WeakReference<Bytes> body = beginWithBody(exchange, connection);
+
+        exchange.cancel();
+        System.gc();
+
+        assertThat(body.get()).isNull();
+        connection.complete(upstream);
+        client.runPendingTasks();
+        assertThat(heard).containsExactly("reusable");
     }
 }

@@ -237,6 +237,17 @@ class HttpConnectionTest {
     }
 
     @Test
+    void aReplyCountsAsMemoryForAsLongAsItsConnectionKeepsIt() {
+        assertThat(sendAndDrain(head("GET /relay/large"))).startsWith("HTTP/1.1 200");
+        assertThat(placesInUse("bytes")).isZero();
+
+        assertThat(sendAndDrain(head("GET /relay/large") + head("GET /health"))).startsWith("HTTP/1.1 200");
+        assertThat(placesInUse("bytes")).isGreaterThan(LARGE);
+        after(SECOND);
+        assertThat(placesInUse("bytes")).isZero();
+    }
+
+    @Test
     void onlyAPostHasABody() {
         assertThat(send(head("GET /health", "Content-Length: 1") + "x")).startsWith("HTTP/1.1 400");
     }
