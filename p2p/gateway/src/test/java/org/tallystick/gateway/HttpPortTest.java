@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Metrics;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
@@ -377,5 +379,25 @@ class HttpPortTest extends SharedPortFixture {
         assertThat(ask(first, "GET /ledgers/delft/v1/status"))
                 .contains("do not agree")
                 .isEqualTo(ask(first, "GET /ledgers/gouda/v1/status"));
+    }
+
+    /** The budget is 50 requests. The refusal is counted at once, and its answer is a second late. */
+    @ParameterizedTest
+    @CsvSource({"GET, Ledger-Forwarded: 1", "PUT, Accept: */*", "POST, Content-Length: 9000000"})
+    void whatAProcessRefusesInsteadOfForwardingCostsBudget(String method, String header) {
+        HttpPort front = open(loopback()
+                .limits(new GatewayLimits(1_000, 1, Duration.ofMinutes(1)))
+                .placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));
+        for (int i = 0; i < 49; i++) {
+            ask(front, method + " /ledgers/delft/v1/status", header);
+        }
+
+        for (int i = 0; i < 9; i++) { // alone, their connections would fit the budget
+            send(front, "GET /ledgers/delft/v1/status", "");
+        }
+
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> front.metrics().stream()
+                        .anyMatch(series -> series.labels().containsValue("TOO_MANY_REQUESTS")));
     }
 }

@@ -60,6 +60,7 @@ final class Forwarder {
      */
     void forward(NextHop hop, HttpRequest head, Bytes body, InetAddress client, ForwardedExchange exchange) {
         if (head.headers().contains(HOP_HEADER)) {
+            budgets.chargeWithinBudget(GatewayPayer.of(client), RequestCharges.REQUEST_MILLIS);
             throw HttpProblem.busy("the processes of this host do not agree which of them has this name");
         }
         EventLoop loop = exchange.loop();

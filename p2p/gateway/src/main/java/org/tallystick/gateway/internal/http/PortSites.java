@@ -43,11 +43,9 @@ final class PortSites {
         this.standIn = GatewaySite.ofPort(
                 CorsPolicy.ALL_SITES, budgets, new Dispatcher(onlyFiles, routes, budgets, NEVER_BEHIND, runtime));
 
-        // The other process knows the reader, and charges for the request.
-        WorkBudgets unlimited = new WorkBudgets(Integer.MAX_VALUE, runtime::nanoTime);
         RouteTable everyPath = new RouteTable(ForwardedRoutes.all(), PageFiles.none());
         this.forwarding = GatewaySite.ofPort(
-                CorsPolicy.ALL_SITES, unlimited, new Dispatcher(everyPath, routes, unlimited, NEVER_BEHIND, runtime));
+                CorsPolicy.ALL_SITES, budgets, new Dispatcher(everyPath, routes, budgets, NEVER_BEHIND, runtime));
     }
 
     private static HttpProblem noSuchPath() {

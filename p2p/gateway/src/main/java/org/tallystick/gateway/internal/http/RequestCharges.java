@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.http;
 
 import java.util.Optional;
+import org.tallystick.gateway.internal.reply.ForwardedBody;
 import org.tallystick.gateway.internal.reply.GatewayReply;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -40,6 +41,9 @@ final class RequestCharges {
     void chargeRequest(RequestProgress progress, Optional<GatewayReply> reply) {
         if (progress.madeFinal() && progress.bodySize() <= GatewayPlaces.FREE_BYTES) {
             return;
+        }
+        if (reply.filter(ForwardedBody.class::isInstance).isPresent()) {
+            return; // the other process knows the reader, and charges for the request
         }
         long bytes = progress.bodySize();
         if (reply.isPresent() && reply.get() instanceof HttpAnswer answer) {
