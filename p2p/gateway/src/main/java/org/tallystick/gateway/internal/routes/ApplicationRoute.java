@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.routes;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.tallystick.gateway.WebApplication;
@@ -12,6 +13,7 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.gateway.internal.shares.PayerTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -38,13 +40,13 @@ public final class ApplicationRoute {
     private final WebApplication application;
     private final NodeRuntime runtime;
     private final Duration longestCall;
-    private final CacheShares.CacheShare ofPort;
+    private final Map<Tier, CacheShares.CacheShare> ofPort;
     /** A token for each call that the application has not answered, with its bytes. Guarded by this. */
     private final PayerTree<Object> underWay = new PayerTree<>();
 
     /** @param longestCall after which a call counts as lost, so that a fault in the application cannot use up the room */
     public ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall, CacheShares caches) {
-        this.ofPort = caches.newShare(CacheShares.CacheKind.BODIES);
+        this.ofPort = caches.newSharesByTier(CacheShares.CacheKind.BODIES);
         this.application = application;
         this.runtime = runtime;
         this.longestCall = longestCall;
@@ -106,7 +108,7 @@ public final class ApplicationRoute {
         }
         if (sumWithThisCall > MAX_SUM_BYTES) {
             throw HttpProblem.busy("the application still works on this client's share of calls");
-        } else if (!ofPort.tryToResize(underWay.total() + bytes)) {
+        } else if (!ofPort.get(payer.tier()).tryToResize(underWay.total(payer.tier()) + bytes)) {
             throw HttpProblem.busy("this ledger has its share of the port's memory for calls");
         }
         Object token = new Object();
@@ -116,6 +118,6 @@ public final class ApplicationRoute {
 
     private synchronized void release(Object token) {
         underWay.remove(token);
-        ofPort.tryToResize(underWay.total());
+        ofPort.forEach((tier, share) -> share.tryToResize(underWay.total(tier)));
     }
 }

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
  * One gateway's part of the room for caches on its port. Thread-safe.
@@ -131,6 +132,15 @@ public final class CacheShares {
         CacheShare share = new CacheShare(rooms.get(kind));
         shares.add(share);
         return share;
+    }
+
+    /** A share for each tier, so that strangers cannot use up that of members or governors. */
+    public Map<Tier, CacheShare> newSharesByTier(CacheKind kind) {
+        Map<Tier, CacheShare> byTier = new EnumMap<>(Tier.class);
+        for (Tier tier : Tier.values()) {
+            byTier.put(tier, newShare(kind));
+        }
+        return byTier;
     }
 
     /** Gives back the room of all caches of this gateway, for good. */

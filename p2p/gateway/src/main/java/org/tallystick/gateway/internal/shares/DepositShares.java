@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Hash;
 
 /**
@@ -41,7 +42,7 @@ public final class DepositShares {
 
     private final Predicate<Hash> isUnnamed;
     private final LongSupplier millis;
-    private final CacheShares.CacheShare ofPort;
+    private final Map<Tier, CacheShares.CacheShare> ofPort;
     private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
     private final Set<Held> onDisk = new HashSet<>();
 
@@ -95,7 +96,7 @@ public final class DepositShares {
         public void finish(Optional<Hash> stored) {
             synchronized (DepositShares.this) {
                 underWay.remove(this);
-                ofPort.tryToResize(bytesUnderWay());
+                ofPort.get(payer.tier()).tryToResize(bytesUnderWay(payer.tier()));
                 commitment = stored;
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
@@ -115,7 +116,7 @@ public final class DepositShares {
      * @param millis the time
      */
     public DepositShares(Predicate<Hash> isUnnamed, LongSupplier millis, CacheShares caches) {
-        this.ofPort = caches.newShare(CacheShares.CacheKind.BODIES);
+        this.ofPort = caches.newSharesByTier(CacheShares.CacheKind.BODIES);
         this.millis = millis;
         this.isUnnamed = isUnnamed;
     }
@@ -140,7 +141,7 @@ public final class DepositShares {
         } else if (!fits(wanted, onDisk, DISK_OF_TIER, MIN_DISK)) {
             throw HttpProblem.busy("this client has its share of the deposits that no final call names."
                     + " Make those calls, or wait an hour");
-        } else if (!ofPort.tryToResize(bytesUnderWay() + bytes)) {
+        } else if (!ofPort.get(payer.tier()).tryToResize(bytesUnderWay(payer.tier()) + bytes)) {
             throw HttpProblem.busy("this ledger has its share of the port's memory for deposits");
         }
         underWay.add(wanted);
@@ -148,8 +149,11 @@ public final class DepositShares {
         return wanted;
     }
 
-    private long bytesUnderWay() {
-        return underWay.stream().mapToLong(held -> held.bytes).sum();
+    private long bytesUnderWay(Tier tier) {
+        return underWay.stream()
+                .filter(held -> held.payer.tier() == tier)
+                .mapToLong(held -> held.bytes)
+                .sum();
     }
 
     private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {

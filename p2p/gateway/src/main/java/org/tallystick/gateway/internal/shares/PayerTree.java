@@ -113,7 +113,7 @@ public final class PayerTree<T> {
     }
 
     /** The total of a tier at all ledgers. */
-    long total(Tier tier) {
+    public long total(Tier tier) {
         return root.children.values().stream()
                 .map(ledger -> ledger.children.get(tier.name()))
                 .filter(Objects::nonNull)

@@ -62,7 +62,7 @@ public final class WorkBudgets {
     /** Forgets the least recently used name. A group is used whenever one of its clients is, so it outlasts them. */
     private final Map<Tier, Map<String, Usage>> usages = new EnumMap<>(Tier.class);
 
-    private final Map<Tier, CacheShares.CacheShare> shares = new EnumMap<>(Tier.class);
+    private final Map<Tier, CacheShares.CacheShare> shares;
 
     private record Usage(double allowances, long atNanos) {
         double fadedTo(long nowNanos) {
@@ -79,9 +79,9 @@ public final class WorkBudgets {
     public WorkBudgets(int millisPerSecond, LongSupplier nanoTime, CacheShares caches) {
         this.millisPerSecond = millisPerSecond;
         this.nanoTime = nanoTime;
+        this.shares = caches.newSharesByTier(CacheShares.CacheKind.USAGES);
         for (Tier tier : Tier.values()) {
             usages.put(tier, new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true));
-            shares.put(tier, caches.newShare(CacheShares.CacheKind.USAGES));
         }
     }
 

@@ -16,6 +16,7 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.Town;
 
@@ -45,13 +46,16 @@ class ApplicationRouteTest {
     }
 
     private CompletableFuture<?> callWithLargeBody(String operation) throws Exception {
+        return callWithLargeBody(operation, TestRequests.CLIENT);
+    }
+
+    private CompletableFuture<?> callWithLargeBody(String operation, GatewayPayer payer) throws Exception {
         GatewayRequest head = TestRequests.head("POST", "/app/" + operation, Map.of("content-type", "application/json"))
                 .withPathParameters(Map.of("operation", operation));
         RequestProgress progress = new RequestProgress(head.address());
         progress.setBodySize(LARGE_BODY_BYTES);
         progress.setBody(new byte[0]);
-        return route.handler()
-                .handle(new AuthorizedRequest(head, Optional.of(Town.id(Town.FAMILY)), head.address(), progress));
+        return route.handler().handle(new AuthorizedRequest(head, Optional.of(Town.id(Town.FAMILY)), payer, progress));
     }
 
     @Test
@@ -75,6 +79,9 @@ class ApplicationRouteTest {
         callWithLargeBody("lose");
         callWithLargeBody("lose");
         assertThatThrownBy(() -> callWithLargeBody("lose")).hasMessageContaining("port's memory");
+        assertThat(callWithLargeBody("lose", GatewayPayer.alone(GatewayPayer.Tier.MEMBER, Town.id(Town.FAMILY))))
+                .as("a stranger has not used up the part of members")
+                .isNotDone();
 
         runtime.advance(LONGEST_CALL);
         assertThat(callWithLargeBody("lose")).isNotDone();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Bytes;
@@ -124,5 +125,16 @@ class DepositSharesTest {
 
         now += Duration.ofHours(1).toMillis();
         assertThat(fill(member("town", 0), LARGEST)).isEqualTo(11);
+    }
+
+    @Test
+    void aStrangerAtManyLedgersLeavesThePortsMemoryToMembers() {
+        CacheShares port = CacheShares.ofSharedPort();
+        List<DepositShares> ledgers = IntStream.range(0, 16)
+                .mapToObj(ledger -> new DepositShares(unnamed::contains, () -> now, port.ofAnother()))
+                .toList();
+        ledgers.forEach(ledger -> ledger.take(TestRequests.CLIENT, LARGEST));
+
+        assertThat(ledgers).allSatisfy(ledger -> ledger.take(member("town", 0), 1 << 20));
     }
 }
