@@ -6,7 +6,7 @@ import static org.tallystick.internal.attachment.Steps.step;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -31,24 +31,33 @@ final class AttachmentCopier {
     record Wanted(Hash commitment, String payer, Instant validUntil) {}
 
     private final HolderParts parts;
-    private final Set<Hash> arriving = ConcurrentHashMap.newKeySet();
+    private final Map<Hash, Integer> arriving = new ConcurrentHashMap<>(); // the number of copies under way
 
     AttachmentCopier(HolderParts parts) {
         this.parts = parts;
     }
 
     boolean isArriving(Hash commitment) {
-        return arriving.contains(commitment);
+        return arriving.containsKey(commitment);
     }
 
     /** Completes when this node has a sound copy. Fails with an {@link IOException} if the attachment has been erased. */
     CompletableFuture<Void> copy(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace) {
+        return isArriving(wanted.commitment())
+                ? failedFuture(new IOException("it is being copied already"))
+                : copyOffered(holder, wanted, pace);
+    }
+
+    /**
+     * As {@link #copy}, but also beside another copy. Else a holder could make a deposit fail: it would pass the offer on first, and
+     * then stall. Each peer has one offer under way.
+     */
+    CompletableFuture<Void> copyOffered(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace) {
         Hash commitment = wanted.commitment();
-        if (!arriving.add(commitment)) {
-            return failedFuture(new IOException("it is being copied already"));
-        }
+        arriving.merge(commitment, 1, Integer::sum);
         return Steps.start(() -> copyUnlessHere(holder, wanted, pace))
-                .whenComplete((copied, failure) -> arriving.remove(commitment));
+                .whenComplete((copied, failure) ->
+                        arriving.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1));
     }
 
     private CompletableFuture<Void> copyUnlessHere(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace)
@@ -58,7 +67,7 @@ final class AttachmentCopier {
             return Steps.done();
         }
         RemoteChunks remote = RemoteChunks.forCopy(parts, holder, wanted.commitment(), HolderClient.Patience.ASK_ALL);
-        ChunkSpool spool = parts.files().newSpool(wanted.payer(), wanted.commitment());
+        ChunkSpool spool = parts.files().newSpool(wanted.payer());
         return new Transfer(wanted, remote, spool, pace).run().whenComplete((stored, failure) -> spool.close());
     }
 
@@ -102,6 +111,9 @@ final class AttachmentCopier {
 
         /** Writing checks each field against the manifest. */
         private CompletableFuture<Void> store(AttachmentContent content) throws IOException {
+            if (parts.files().hasSound(wanted.commitment())) { // another copy was faster
+                return Steps.done();
+            }
             parts.files()
                     .put(
                             wanted.payer(),

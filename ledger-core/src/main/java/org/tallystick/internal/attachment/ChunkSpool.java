@@ -7,7 +7,6 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.AesGcm;
-import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
@@ -30,12 +29,12 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
     private final List<Chunk> inMemory = new ArrayList<>();
     private int chunksInFile;
 
-    /** No other spool for this attachment may be open. */
-    ChunkSpool(AttachmentStore store, VolumeShares shares, String payer, Hash commitment) {
+    /** No other spool with this number may be open. */
+    ChunkSpool(AttachmentStore store, VolumeShares shares, String payer, long number) {
         this.store = store;
         this.shares = shares;
         this.payer = payer;
-        this.fileName = PREFIX + commitment.toHex();
+        this.fileName = PREFIX + number;
     }
 
     /** Throws if the payer's share cannot take an attachment with fields of this size, and its scratch file beside it. */

@@ -74,7 +74,7 @@ final class OfferAcceptor {
                 parts.register().organisationOf(from).orElseThrow(() -> new IOException("your node is no member"));
         AttachmentCopier.Wanted wanted =
                 new AttachmentCopier.Wanted(commitment, payer, deposit.terms().validUntil());
-        return copier.copy(from.key(), wanted, pace).thenRun(() -> {
+        return copier.copyOffered(from.key(), wanted, pace).thenRun(() -> {
             unnamed.add(commitment, origin);
             if (parts.register().entry(commitment).isPresent()) { // the scanner may have passed its entry already
                 unnamed.remove(commitment);

@@ -36,6 +36,7 @@ public final class SealedFiles {
     private final Set<Hash> damaged = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong written = new AtomicLong();
+    private final AtomicLong spools = new AtomicLong();
     private final BitSet taken = new BitSet(); // in use or spoiled; guarded by this, as what follows
     private final BitSet spoiled = new BitSet();
     private final Set<String> strays = new HashSet<>(); // files in spoiled slots
@@ -121,9 +122,9 @@ public final class SealedFiles {
     }
 
     /** Makes room for a transfer, on this store and no other. */
-    ChunkSpool newSpool(String payer, Hash commitment) throws IOException {
+    ChunkSpool newSpool(String payer) throws IOException {
         requireVolume();
-        return new ChunkSpool(store, shares, payer, commitment);
+        return new ChunkSpool(store, shares, payer, spools.incrementAndGet());
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Projection;
@@ -22,6 +23,7 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.AccountId;
@@ -175,6 +177,7 @@ class AttachmentServiceTest {
     /** The other holder, which offers one attachment and serves its chunks. */
     private final class Offerer {
         final List<Integer> served = new ArrayList<>();
+        Consumer<Bytes> beforeOffer = offer -> {};
         private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
         private final SealedChannel channel = channelOf(HOLDER);
 
@@ -184,6 +187,7 @@ class AttachmentServiceTest {
             Hash root = AttachmentContent.write(terms.hash(), List.of(scan), SaltSource.SECURE, plain)
                     .root();
             Bytes offer = PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(terms, root, List.of())));
+            beforeOffer.accept(offer);
             CompletableFuture<Bytes> signature = channel.ask(SELF, offer, Duration.ofMinutes(1));
             while (!signature.isDone()) {
                 Optional<SealedChannel.Asked> asked =
@@ -203,6 +207,21 @@ class AttachmentServiceTest {
             byte[] bytes = Arrays.copyOfRange(plain.toByteArray(), from, Math.min(from + Chunk.SIZE, plain.size()));
             channel.answer(asked, PeerRequestCodec.encodeChunk(new Chunk(plain.size(), bytes)));
         }
+    }
+
+    @Test
+    void aHolderThatPassesAnOfferOnFirstAndStallsDoesNotMakeTheDepositFail() throws Exception {
+        link.holders.add(new Custodian(STRANGER.key(), "village", Optional.empty()));
+        Offerer honest = new Offerer();
+        honest.beforeOffer = offer -> {
+            CompletableFuture<Bytes> stalled = channelOf(STRANGER).ask(SELF, offer, Duration.ofMinutes(1));
+            time.pass(Duration.ofMillis(100));
+            assertThat(stalled).isNotDone();
+            link.sent.clear(); // the request for its first chunk
+        };
+
+        assertThat(honest.offer(1)).isCompleted();
+        assertThat(service.usage().count()).isOne();
     }
 
     /** A quarter of the volume is reserved for the town; the other holder may use the rest. */

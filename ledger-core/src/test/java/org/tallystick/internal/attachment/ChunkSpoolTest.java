@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 class ChunkSpoolTest {
@@ -16,7 +15,7 @@ class ChunkSpoolTest {
 
     private final InMemoryAttachments disk = new InMemoryAttachments();
     private final VolumeShares shares = new VolumeShares(disk);
-    private final ChunkSpool spool = new ChunkSpool(disk, shares, "town", Hash.ZERO);
+    private final ChunkSpool spool = new ChunkSpool(disk, shares, "town", 1);
 
     private static Chunk chunk(int index) {
         byte[] bytes = new byte[Chunk.SIZE];
@@ -37,7 +36,7 @@ class ChunkSpoolTest {
             assertThat(Bytes.wrap(spool.read(index).bytes()))
                     .isEqualTo(Bytes.wrap(chunk(index).bytes()));
         }
-        byte[] file = disk.files.get(ChunkSpool.PREFIX + Hash.ZERO.toHex());
+        byte[] file = disk.files.get(ChunkSpool.PREFIX + 1);
         assertThat(Bytes.wrap(file).slice(100, 100)).isNotEqualTo(Bytes.wrap(new byte[100]));
 
         file[100] ^= 1;

@@ -60,6 +60,7 @@ final class ScriptedLink implements AttachmentLink {
 
     Optional<Projection.Erased> projection = Optional.empty();
     final Map<Hash, Registration> entries = new HashMap<>();
+    final List<Custodian> holders = new ArrayList<>(List.of(TOWN, ARCHIVE));
     Instant clock = NOW;
     Instant blockTime = NOW;
     boolean isInvited = true;
@@ -123,7 +124,7 @@ final class ScriptedLink implements AttachmentLink {
         } else if (query instanceof OrderInTurn order) {
             return (R) Optional.of(orders.get((int) order.turn() - 1));
         } else if (query instanceof RulesOf) {
-            return (R) new ClassRules(1, 0, List.of(TOWN, ARCHIVE), List.of(), List.of());
+            return (R) new ClassRules(1, 0, List.copyOf(holders), List.of(), List.of());
         } else if (query instanceof EntryOf wanted) {
             return (R) Optional.ofNullable(entries.get(wanted.commitment()));
         } else if (query instanceof DueFor) {
@@ -156,7 +157,11 @@ final class ScriptedLink implements AttachmentLink {
 
     @Override
     public ValidatorSet validators() {
-        return new ValidatorSet(0, List.of(validator(TOWN, 11), validator(ARCHIVE, 12)));
+        return new ValidatorSet(
+                0,
+                holders.stream()
+                        .map(holder -> validator(holder, 11 + holders.indexOf(holder)))
+                        .toList());
     }
 
     private static Validator validator(Custodian holder, int votingKey) {
