@@ -48,19 +48,24 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
      * @param file may be packed with gzip, as the pages send a list that would not fit a request
      */
     public static ListFile read(Blob file, List<ListField> fields) throws IOException {
+        return read(file, fields, MAX_UNPACKED_BYTES);
+    }
+
+    /** The same with a lower bound for the unpacked file. */
+    public static ListFile read(Blob file, List<ListField> fields, int maxBytes) throws IOException {
         try (InputStream content = file.open()) {
-            return new ListFile(ListSheet.read(unpacked(content.readAllBytes())), fields);
+            return new ListFile(ListSheet.read(unpacked(content.readAllBytes(), maxBytes), maxBytes), fields);
         } catch (UnreadableFileException e) {
             throw Operation.refusal("List" + e.problem());
         }
     }
 
-    private static byte[] unpacked(byte[] file) {
+    private static byte[] unpacked(byte[] file, int maxBytes) {
         if (file.length < GZIP.length || !Arrays.equals(file, 0, GZIP.length, GZIP, 0, GZIP.length)) {
             return file;
         }
         try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(file))) {
-            return content.readNBytes(MAX_UNPACKED_BYTES + 1);
+            return content.readNBytes(maxBytes + 1);
         } catch (IOException e) {
             throw Operation.refusal("ListDAMAGED");
         }

@@ -47,4 +47,14 @@ public record ListSheet(String name, boolean hidden, List<Line> lines) {
     public static List<ListSheet> read(byte[] file) throws UnreadableFileException {
         return ListReader.read(file);
     }
+
+    /**
+     * The same with a lower bound, for files of callers who are not staff. Reading takes many times that bound in memory,
+     * however small the packed file is.
+     *
+     * @param maxBytes also when unpacked; at most 32 MiB. The bounds of lines and cells shrink in proportion
+     */
+    public static List<ListSheet> read(byte[] file, int maxBytes) throws UnreadableFileException {
+        return ListReader.read(file, maxBytes);
+    }
 }

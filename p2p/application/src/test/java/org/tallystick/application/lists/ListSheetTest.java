@@ -117,6 +117,23 @@ class ListSheetTest {
         assertRefused(ListSheet::read, workbook(false, "<row><c r='ZZZZZZ1'/></row>"), Problem.TOO_LARGE);
         String longNumber = "<row><c><v>" + "9".repeat(40_000) + "</v></c></row>";
         assertRefused(ListSheet::read, workbook(false, longNumber), Problem.TOO_LARGE);
+        String wideRow = "<row>" + "<c><row/></c>".repeat(17_000) + "</row>";
+        assertRefused(ListSheet::read, workbook(false, wideRow), Problem.TOO_LARGE);
+        String sharedFormula = "<row r='1'><c r='A1'><f t='shared' ref='A1:ZZ1' si='0'>" + "1+".repeat(4_000)
+                + "1</f></c>" + "<c><f t='shared' si='0'/></c>".repeat(200) + "</row>";
+        assertRefused(ListSheet::read, workbook(false, sharedFormula), Problem.TOO_LARGE);
+    }
+
+    @Test
+    void aLowerBoundCountsForTheUnpackedFile() {
+        byte[] packed = workbook(false, ROWS + " ".repeat(100_000));
+        assertRefused(file -> ListSheet.read(file, 100_000), packed, Problem.TOO_LARGE);
+    }
+
+    @Test
+    void aLetterKeepsNoMoreAccentsThanCanBeSortedQuickly() throws Exception {
+        byte[] file = ("x" + "\u0301\u200b\u0316".repeat(1_000)).getBytes(UTF_8);
+        assertThat(ListSheet.read(file).get(0).lines().get(0).cell(0)).hasSize(31);
     }
 
     @Test

@@ -23,6 +23,11 @@ final class HoursFiles {
     /** Fifty workers on each day of a quarter. */
     static final int MAX_ROWS = 5_000;
 
+    /** For each operation. Suppliers upload too, and each file takes memory while it is read. */
+    static final int MAX_AT_ONCE = 2;
+
+    private static final int MAX_BYTES = 4 << 20;
+
     private static final String WORKER = "worker";
     private static final String NUMBER = "number";
     private static final String RATE = "rate";
@@ -75,7 +80,7 @@ final class HoursFiles {
 
     /** Refuses the operation as {@link ListFile#read} does. */
     static ListFile open(Blob file) throws IOException {
-        return ListFile.read(file, FIELDS);
+        return ListFile.read(file, FIELDS, MAX_BYTES);
     }
 
     /** Namesakes with different staff numbers get their number behind their name. */

@@ -64,13 +64,13 @@ public final class WorkPart {
                 (prove, request) -> views.prove(organisation.partyOf(request), prove.work()));
         application.read(
                 InspectHours.class,
-                readers,
+                readers.atOnce(HoursFiles.MAX_AT_ONCE),
                 (inspect, request) -> HoursFiles.open(inspect.file()).layout(inspect.sheet()));
         application.read(
                 DraftTyped.class, readers, (draft, request) -> drafts.typed(organisation.partyOf(request), draft));
         application.read(
                 DraftUploaded.class,
-                readers,
+                readers.atOnce(HoursFiles.MAX_AT_ONCE),
                 (draft, request) -> drafts.uploaded(organisation.partyOf(request), draft));
         application.read(
                 DraftMilestone.class,

@@ -38,4 +38,9 @@ class HoursFilesTest {
                 .hasMessage("MissingColumn");
         assertThatThrownBy(() -> HoursFiles.read(file("%PDF-1.7\n"))).hasMessage("ListPDF");
     }
+
+    @Test
+    void aSuppliersFileHasFarFewerCellsThanAListOfStaff() {
+        assertThatThrownBy(() -> HoursFiles.read(file("a;".repeat(600_000)))).hasMessage("ListTOO_LARGE");
+    }
 }

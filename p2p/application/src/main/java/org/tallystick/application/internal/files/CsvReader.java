@@ -45,7 +45,7 @@ final class CsvReader {
         Matcher declared = DECLARED_SEPARATOR.matcher(text);
         boolean isDeclared = declared.lookingAt();
         char separator = isDeclared ? declared.group(1).charAt(0) : guessSeparator(text);
-        if (text.chars().filter(character -> character == separator).count() > MAX_SEPARATORS) {
+        if (text.chars().filter(character -> character == separator).count() > target.scaled(MAX_SEPARATORS)) {
             throw new UnreadableFileException(Problem.TOO_LARGE, "");
         }
         CSVFormat format = CSVFormat.EXCEL

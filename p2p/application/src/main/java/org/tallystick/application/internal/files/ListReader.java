@@ -18,23 +18,39 @@ public final class ListReader {
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
     private static final Pattern SPACES = Pattern.compile("[\\p{Z}\\p{Cc}]+");
 
+    /** Normalizing sorts the accents of a letter, which takes time in the square of their number. No language has 30. */
+    private static final Pattern SPARE_ACCENTS = Pattern.compile("([\\p{M}\\p{Lm}]{30})[\\p{M}\\p{Lm}]++");
+
+    private final int maxBytes;
     private final List<ListSheet> sheets = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
     private int lineCount;
     private long cellCount;
     private long characterCount;
 
-    private ListReader() {}
+    private ListReader(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
-    /** See {@link ListSheet#read}. */
+    /** See {@link ListSheet#read(byte[])}. */
     public static List<ListSheet> read(byte[] file) throws UnreadableFileException {
+        return read(file, UploadedBytes.MAX_BYTES);
+    }
+
+    /** See {@link ListSheet#read(byte[], int)}. */
+    public static List<ListSheet> read(byte[] file, int maxBytes) throws UnreadableFileException {
+        if (maxBytes < 1 || maxBytes > UploadedBytes.MAX_BYTES) {
+            throw new IllegalArgumentException("the bound of a list is 1 byte to 32 MiB, not " + maxBytes);
+        } else if (file.length > maxBytes) {
+            throw new UnreadableFileException(Problem.TOO_LARGE, "");
+        }
         UploadedBytes.check(file);
         if (UploadedBytes.startsWith(file, 0xd0, 0xcf, 0x11, 0xe0)) {
             throw new UnreadableFileException(Problem.OLD_OR_PROTECTED_EXCEL, "");
         }
-        ListReader reader = new ListReader();
+        ListReader reader = new ListReader(maxBytes);
         if (UploadedBytes.isZip(file)) {
-            WorkbookReader.read(UploadedBytes.unzip(file), reader);
+            WorkbookReader.read(UploadedBytes.unzip(file, maxBytes), reader);
         } else {
             CsvReader.read(file, reader);
         }
@@ -50,14 +66,24 @@ public final class ListReader {
     void addLine(int number, boolean hidden, List<String> cells) throws UnreadableFileException {
         cellCount += cells.size();
         characterCount += cells.stream().mapToLong(String::length).sum();
-        if (cellCount > MAX_CELLS || characterCount > UploadedBytes.MAX_BYTES || lineCount > MAX_LINES) {
-            throw new UnreadableFileException(Problem.TOO_LARGE, ":" + number);
-        }
+        requireRoom(number, 0);
         List<String> cleaned = cells.stream().map(ListReader::clean).toList();
         if (!cleaned.stream().allMatch(String::isEmpty)) {
             lineCount++;
             lines.add(new Line(number, hidden, cleaned));
         }
+    }
+
+    /** Throws unless the lines so far and some further characters are within the bounds. */
+    void requireRoom(int line, long characters) throws UnreadableFileException {
+        if (cellCount > scaled(MAX_CELLS) || characterCount + characters > maxBytes || lineCount > scaled(MAX_LINES)) {
+            throw new UnreadableFileException(Problem.TOO_LARGE, ":" + line);
+        }
+    }
+
+    /** A bound for the largest file, in proportion to the bytes that this one may have. */
+    long scaled(long bound) {
+        return bound * maxBytes / UploadedBytes.MAX_BYTES;
     }
 
     void endSheet(String name, boolean hidden) {
@@ -73,7 +99,8 @@ public final class ListReader {
         boolean mayBeGarbled = bytes.length != cell.getBytes(StandardCharsets.UTF_8).length
                 && new String(bytes, UploadedBytes.WINDOWS_1252).equals(cell);
         String text = mayBeGarbled ? UploadedBytes.utf8(bytes).orElse(cell) : cell;
-        String visible = INVISIBLE.matcher(text).replaceAll("");
+        String visible =
+                SPARE_ACCENTS.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll("$1");
         return Normalizer.normalize(SPACES.matcher(visible).replaceAll(" ").strip(), Normalizer.Form.NFC);
     }
 }

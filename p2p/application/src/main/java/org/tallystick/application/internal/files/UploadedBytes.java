@@ -59,8 +59,12 @@ public final class UploadedBytes {
 
     /** The members by name. The sizes that the archive declares are not trusted: the bytes are counted. */
     public static SortedMap<String, byte[]> unzip(byte[] file) throws UnreadableFileException {
+        return unzip(file, MAX_BYTES);
+    }
+
+    static SortedMap<String, byte[]> unzip(byte[] file, int maxBytes) throws UnreadableFileException {
         SortedMap<String, byte[]> members = new TreeMap<>();
-        int room = MAX_BYTES;
+        int room = maxBytes;
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
                 .get()) {

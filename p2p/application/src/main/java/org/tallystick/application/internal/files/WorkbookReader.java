@@ -42,7 +42,6 @@ final class WorkbookReader {
     private static final int MAX_SCALE = 400;
     private static final BigDecimal MAX_TIME_DAYS = BigDecimal.valueOf(1_000_000);
     private static final int MAX_FORMAT_LENGTH = 255;
-    private static final int MAX_SHEETS = 100;
 
     private static final String STRICT_RELATIONS = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -61,9 +60,6 @@ final class WorkbookReader {
         WorkbookSurvey survey = new WorkbookSurvey();
         try (ReadableWorkbook workbook = open(parts, survey)) {
             List<Sheet> sheets = workbook.getSheets().toList();
-            if (sheets.size() > MAX_SHEETS) {
-                throw new UnreadableFileException(Problem.TOO_LARGE, "");
-            }
             for (Sheet sheet : sheets) {
                 readSheet(sheet, workbook.isDate1904(), survey, target);
                 target.endSheet(sheet.getName(), sheet.getVisibility() != SheetVisibility.VISIBLE);
@@ -113,10 +109,13 @@ final class WorkbookReader {
                 merged.values().removeIf(above -> above.lastRow() < number);
                 int width = Math.max(row.getCellCount(), merged.isEmpty() ? 0 : merged.lastKey() + 1);
                 List<String> cells = new ArrayList<>();
+                long characters = 0;
                 for (int column = 0; column < width; column++) {
                     Cell cell = column < row.getCellCount() ? row.getCell(column) : null;
                     String address = cell == null ? "" : cell.getAddress().toString();
                     String own = cell == null || emptyTexts.contains(address) ? "" : text(cell, from1904);
+                    characters += own.length(); // each cell can have its own copy of one long text
+                    target.requireRoom(number, characters);
                     cells.add(merged.containsKey(column) ? merged.get(column).text() : own);
                     if (lastRows.containsKey(address)) {
                         merged.put(column, new Merged(cells.get(column), lastRows.get(address)));

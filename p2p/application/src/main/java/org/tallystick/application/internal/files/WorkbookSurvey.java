@@ -23,6 +23,14 @@ final class WorkbookSurvey extends DefaultHandler {
     /** Parsing a number takes time in the square of its length. Excel's own bound for a cell is 32,767. */
     private static final int MAX_VALUE_LENGTH = 32_767;
 
+    /** The library reads a whole row at once. This is Excel's own bound. */
+    private static final int MAX_CELLS_OF_ROW = 16_384;
+
+    /** Each cell that shares a formula gets a copy of its text. */
+    private static final int MAX_FORMULA_LENGTH_OF_ROW = 1 << 20;
+
+    private static final int MAX_SHEETS = 100;
+
     private final Map<String, String> partOfSheet = new HashMap<>();
     private final Map<String, Map<String, Integer>> mergedByPart = new HashMap<>();
     private final Map<String, Set<String>> emptyTextsByPart = new HashMap<>();
@@ -34,6 +42,13 @@ final class WorkbookSurvey extends DefaultHandler {
     private int valueLength;
     private int openValues; // the library reads a value inside a value as part of it
     private boolean hasStyles;
+    private int sheets;
+    private int openRows;
+    private int cellsOfRow;
+    private int formulasOfRow;
+    private int openFormulas;
+    private int formulaLength;
+    private long longestFormula;
 
     void check(String name, byte[] content) throws UnreadableFileException {
         part = name;
@@ -56,6 +71,7 @@ final class WorkbookSurvey extends DefaultHandler {
 
     @Override
     public void startElement(String uri, String name, String qualified, Attributes attributes) throws SAXException {
+        count(name);
         if (name.equals("v")) {
             valueLength = openValues == 0 ? 0 : valueLength;
             openValues++;
@@ -83,6 +99,30 @@ final class WorkbookSurvey extends DefaultHandler {
         }
     }
 
+    /** Counts what the library would keep in memory before its caller sees any of it. */
+    private void count(String element) throws SAXException {
+        switch (element) {
+            case "sheet" -> sheets++;
+            case "row" -> openRows++;
+            case "c" -> cellsOfRow++;
+            case "f" -> {
+                formulaLength = openFormulas == 0 ? 0 : formulaLength;
+                openFormulas++;
+                formulasOfRow++;
+            }
+            default -> {}
+        }
+        if (openRows == 0 || (openRows == 1 && element.equals("row"))) {
+            cellsOfRow = 0;
+            formulasOfRow = 0;
+        }
+        if (sheets > MAX_SHEETS
+                || cellsOfRow > MAX_CELLS_OF_ROW
+                || formulasOfRow * longestFormula > MAX_FORMULA_LENGTH_OF_ROW) {
+            throw new SAXException("Too many sheets, or a row is too large");
+        }
+    }
+
     @Override
     public void endElement(String uri, String name, String qualified) {
         if (name.equals("v") && valueLength == 0) {
@@ -90,13 +130,18 @@ final class WorkbookSurvey extends DefaultHandler {
                     .computeIfAbsent(part, key -> new HashSet<>())
                     .add(address));
         }
-        if (name.equals("v")) {
-            openValues--;
+        switch (name) {
+            case "v" -> openValues--;
+            case "f" -> openFormulas--;
+            case "row" -> openRows--;
+            default -> {}
         }
     }
 
     @Override
     public void characters(char[] characters, int start, int length) throws SAXException {
+        formulaLength += openFormulas > 0 ? length : 0;
+        longestFormula = Math.max(longestFormula, formulaLength);
         valueLength += openValues > 0 ? length : 0;
         if (valueLength > MAX_VALUE_LENGTH) {
             throw new SAXException("A cell is too long");
