@@ -8,7 +8,9 @@ import org.openapitools.client.model.ApiAddDraft;
 import org.openapitools.client.model.ApiAddRecord;
 import org.openapitools.client.model.ApiCircleOrDotVariant;
 import org.openapitools.client.model.ApiClientRecord;
+import org.openapitools.client.model.ApiContactRecord;
 import org.openapitools.client.model.ApiKindChoice;
+import org.openapitools.client.model.ApiLetterRecord;
 import org.openapitools.client.model.ApiPayRecord;
 import org.openapitools.client.model.ApiResponseRecord;
 import org.openapitools.client.model.ApiSquareOption;
@@ -52,7 +54,16 @@ public final class UseGenerated {
         ApiClientRecord client = json.treeToValue(members, ApiClientRecord.class);
         expectSame(
                 members, json.<JsonNode>valueToTree(api.queryApiClient(client).getValue()));
+        deposit(arguments[0]);
         System.out.println("all values came back");
+    }
+
+    private static void deposit(String token) throws Exception {
+        DefaultApi api = new DefaultApi(
+                new ApiClient().setRequestInterceptor(request -> request.header("Authorization", "Bearer " + token)));
+        String name = "Zo\u00eb \u015eahin";
+        api.depositApiContact(new ApiContactRecord().name(name), null, null, null);
+        api.depositApiLetter(new ApiLetterRecord().name(name).scan(new byte[5 << 20]), null, null, null);
     }
 
     private static void expectSame(Object sent, Object received) {

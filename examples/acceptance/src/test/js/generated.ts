@@ -1,6 +1,9 @@
 // Uses only what the generator made of the OpenAPI document, and Web Crypto.
 // GeneratedClientsIT checks its types and runs it.
 import { ApiClientRecord, ApiKindChoice, ApiPayRecord, ApiResponseRecord, DefaultApi, Prepared } from './api/index';
+import { Configuration } from './api/runtime';
+
+declare const process: { argv: string[] };
 
 const api = new DefaultApi();
 const toHex = (bytes: ArrayBuffer) =>
@@ -56,9 +59,16 @@ async function echo() {
   expectSame(5, (await api.queryCarPark2Fee2({ carPark2Fee2Record: { cents: 5 } })).value);
 }
 
+async function deposit() {
+  const signedIn = new DefaultApi(new Configuration({ accessToken: process.argv[2] }));
+  await signedIn.depositApiContact({ apiContactRecord: { name: 'Zoë Şahin', about: 'sports' } });
+  await signedIn.depositApiLetter({ apiLetterRecord: { name: 'Zoë Şahin', scan: btoa('scanned') } });
+}
+
 // Keywords are fields like any other.
 export const keywords = (client: ApiClientRecord): number => client._function + client._delete + client.then;
 
 submitAndRead()
   .then(echo)
+  .then(deposit)
   .then(() => console.log('all values came back'));

@@ -5,9 +5,12 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Event;
+import org.tallystick.contract.Personal;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
@@ -157,6 +160,15 @@ public final class AwkwardNames {
         /** Generators turn some formats into types of their own, which lose digits or move the day. */
         public record Terms(LocalDate day, YearMonth month, Duration term, Decimal rate) implements Query<Terms> {}
 
+        /** It has no file, and generated code for forms has variables of these names. */
+        @Personal("benefits")
+        public record Contact(String name, Optional<String> entity, Optional<String> headers, Optional<String> about) {}
+
+        @Personal("benefits")
+        public record Letter(String name, Blob scan) {}
+
+        public record Enrol(Attachment<Contact> contact, Attachment<Letter> letter) implements Call<Void> {}
+
         public record Added(@MaxBytes(20) String type) implements Event {}
 
         Api() {
@@ -168,6 +180,7 @@ public final class AwkwardNames {
                 context.emit(new Added(add.type()));
                 return add.number();
             });
+            act(Enrol.class, (enrol, context) -> {});
             query(AddDraft.class, (query, state) -> 0);
             query(Client.class, (query, state) -> query);
             query(Response.class, (query, state) -> query);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,10 +17,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Clients that OpenAPI Generator makes for {@link AwkwardNames} and the built-in contracts compile, and carry values both ways. */
 class GeneratedClientsIT {
@@ -30,16 +36,22 @@ class GeneratedClientsIT {
     private static Path directory;
 
     private static Ledger ledger;
+    private static URI address;
 
     @BeforeAll
     static void open() throws Exception {
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0)
                 .limits(new GatewayLimits(100, 10_000, Duration.ofSeconds(60)))
                 .publicScope("");
+        InMemoryAttachments attachments = new InMemoryAttachments();
         ledger = Town.node(directory, AwkwardNames.contracts())
+                .attachments(attachments, attachments)
                 .service(SqlProjection.embedded(directory))
                 .service(gateway)
                 .open();
+        DataClass benefits = new DataClass("Town hall", "benefits");
+        Town.decide(ledger, new SetClass(benefits, 1, 0, List.of(ledger.nodeId().key())));
+        address = gateway.uri();
         try (InputStream in = gateway.uri().resolve("/v1/openapi.json").toURL().openStream()) {
             Files.copy(in, directory.resolve("api.json"));
         }
@@ -54,6 +66,12 @@ class GeneratedClientsIT {
         List<String> command =
                 Stream.concat(Stream.of(words.split(" ")), Stream.of(more)).toList();
         return Programs.run(new ProcessBuilder(command).directory(directory.toFile()));
+    }
+
+    private static String token() {
+        Instant end = Instant.now().plus(Duration.ofMinutes(5));
+        return ReaderStatement.sign(ledger.chainId(), address, Town.id(Town.FAMILY), end, Town.FAMILY)
+                .token();
     }
 
     /** The generator validates the document first, and fails on an error. */
@@ -73,7 +91,8 @@ class GeneratedClientsIT {
                 "node",
                 Stream.concat(Stream.of(TSC.toString()), Stream.of(options.split(" ")))
                         .toArray(String[]::new));
-        assertThat(run("node built/generated.js")).contains("SUCCEEDED 9007199254740993", "all values came back");
+        assertThat(run("node built/generated.js", token()))
+                .contains("SUCCEEDED 9007199254740993", "all values came back");
     }
 
     @Test
@@ -94,7 +113,7 @@ class GeneratedClientsIT {
         String classPath = String.join(
                 File.pathSeparator, "classes", annotations.toString(), forms.toString(), GENERATOR.toString());
         run("javac -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d classes @sources -cp", classPath);
-        assertThat(run("java -XX:TieredStopAtLevel=1 -cp", classPath, "UseGenerated"))
+        assertThat(run("java -XX:TieredStopAtLevel=1 -cp", classPath, "UseGenerated", token()))
                 .contains("all values came back");
     }
 }

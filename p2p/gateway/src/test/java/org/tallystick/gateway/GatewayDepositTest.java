@@ -79,6 +79,13 @@ class GatewayDepositTest extends GatewayFixture {
         assertThat(read.name()).isEqualTo("Zoë \"Z\"");
         assertThat(Bytes.wrap(read.scan().open().readAllBytes())).isEqualTo(Bytes.utf8(scan));
 
+        JsonNode ofJson = json(post(PATH, Map.of("name", "Şahin\n", "scan", "+/8=")));
+        Hash second = Hash.fromHex(
+                prove(FAMILY, ofJson.get("attachment")).at("/receipt/result").asString());
+        read = ledger.attachments().read(second, Town.id(FAMILY), "").as(Grants.Bill.class);
+        assertThat(read.name()).isEqualTo("Şahin\n");
+        assertThat(read.scan().open().readAllBytes()).asHexString().isEqualTo("FBFF");
+
         String random = part("_random", Hash.ZERO.toHex());
         assertThat(Stream.of(1, 2)
                         .map(again -> json(deposit(PATH, random + BILL)).at("/attachment/deposit/root")))
@@ -105,7 +112,9 @@ class GatewayDepositTest extends GatewayFixture {
         assertThat(outcome(deposit(PATH + "?keptFor=Elsewhere", BILL))).isEqualTo("422 UnknownClass");
         assertThat(outcome(deposit(PATH + "?keptFor=" + "x".repeat(65), BILL))).isEqualTo("400 MALFORMED");
         assertThat(outcome(deposit("/v1/deposits/grants/Give", BILL))).isEqualTo("404 NOT_FOUND");
-        assertThat(outcome(post(PATH, "{}"))).isEqualTo("415 MALFORMED");
+        assertThat(outcome(post(PATH, "{}"))).isEqualTo("400 MALFORMED");
+        assertThat(outcome(send(request(PATH).POST(HttpRequest.BodyPublishers.ofString("name=Saartje")))))
+                .isEqualTo("415 MALFORMED");
 
         String head = "POST " + PATH + " HTTP/1.1\nHost: HOST\nContent-Length: ";
         assertThat(status(raw(head + "8388609\n\n"))).isEqualTo("413");

@@ -74,10 +74,10 @@ final class ContractOperations {
         PersonalRecord record = contract.personalRecord(attachment.name()).orElseThrow();
         String name = record.type().name();
         String stem = types.stemOf(name);
-        Map<String, Object> form = ContractTypes.formOf(record, route.query());
+        Map<String, Object> request = types.personalSchema(record);
         Map<String, Object> answer =
                 define(stem, "Deposited", DepositDocument.class, Map.of("attachment", types.schemaOf(attachment)));
-        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(form), answer);
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), answer);
     }
 
     private TypedOperation prepareCall(Route route, ContractSchema.Operation call) {

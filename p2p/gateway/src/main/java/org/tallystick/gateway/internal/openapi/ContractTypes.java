@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
@@ -66,31 +65,15 @@ final class ContractTypes {
         return JsonSchemas.matching("[0-9a-f]*"); // bytes
     }
 
-    /**
-     * The schema of the form with which a personal record is deposited. Every part is a file or a text, since generators
-     * disagree on how to send lists and objects.
-     *
-     * @param parameters of the operation; in a generated client they stand beside the parts
-     */
-    static Map<String, Object> formOf(PersonalRecord record, List<String> parameters) {
-        List<String> arguments = Stream.concat(parameters.stream(), fieldNames(record.type()).stream())
-                .toList();
-        if (!GeneratedNames.canBeFields(arguments)) {
-            return plainObject(List.of(record.type()), ContractTypes::fieldNames);
+    /** The schema of the JSON with which a personal record is deposited. Generated clients would garble a form. */
+    Map<String, Object> personalSchema(PersonalRecord personal) {
+        RecordType record = personal.type();
+        if (!GeneratedNames.canBeFields(fieldNames(record))) {
+            return plainObject(List.of(record), ContractTypes::fieldNames);
         }
-        Map<String, Object> properties = new LinkedHashMap<>();
-        List<String> required = new ArrayList<>();
-        for (RecordType.Field field : record.type().fields()) {
-            FieldType type = field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type();
-            Map<String, Object> text = JsonSchemas.ofType("string")
-                    .and("description", PersonalParts.hasParts(type) ? "JSON" : "The value, without quotation marks")
-                    .build();
-            properties.put(field.name(), record.isBlob(field.name()) ? JsonSchemas.BINARY : text);
-            if (!(field.type() instanceof FieldType.Maybe)) {
-                required.add(field.name());
-            }
-        }
-        return JsonSchemas.objectOf(properties, required);
+        Map<String, Object> files = new LinkedHashMap<>();
+        personal.blobs().forEach(name -> files.put(name, JsonSchemas.BASE64));
+        return defineOnce(record, record.name(), "Record", () -> objectSchema(record, files));
     }
 
     private Map<String, Object> listSchema(FieldType.Sequence list) {
@@ -134,11 +117,14 @@ final class ContractTypes {
         return defineOnce(option, option.name(), "Option", () -> objectSchema(option, tag));
     }
 
-    /** @param leading required properties that stand before the fields */
+    /** @param leading required properties that stand before the fields, or in place of those with their names */
     private Map<String, Object> objectSchema(RecordType record, Map<String, Object> leading) {
         Map<String, Object> properties = new LinkedHashMap<>(leading);
         List<String> required = new ArrayList<>(leading.keySet());
         for (RecordType.Field field : record.fields()) {
+            if (leading.containsKey(field.name())) {
+                continue;
+            }
             properties.put(field.name(), schemaOf(field.type()));
             if (!(field.type() instanceof FieldType.Maybe)) {
                 required.add(field.name());

@@ -14,6 +14,7 @@ final class JsonSchemas {
     static final Map<String, Object> STRING = ofType("string").build();
     static final Map<String, Object> BINARY =
             ofType("string").and("format", "binary").build();
+    static final Map<String, Object> BASE64 = ofType("string").and("format", "byte").build();
 
     private JsonSchemas() {}
 

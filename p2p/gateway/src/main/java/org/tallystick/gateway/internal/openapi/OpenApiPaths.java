@@ -14,7 +14,6 @@ import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.routes.PathTemplate;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription;
-import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.schema.FieldType;
 
 /** The member {@code paths} of one OpenAPI document. Not thread-safe. */
@@ -68,8 +67,7 @@ final class OpenApiPaths {
                 .and("summary", route.description().summary())
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
-        boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD))
-                || route.description().requestBody().equals(Optional.of(JarForm.class));
+        boolean takesForm = route.description().requestBody().equals(Optional.of(JarForm.class));
         boolean takesBytes = route.description().requestBody().equals(Optional.of(byte[].class));
         String mediaType = takesForm ? MediaTypes.FORM : takesBytes ? MediaTypes.BINARY : MediaTypes.JSON;
         typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -57,6 +58,11 @@ public record AuthorizedRequest(
         return MultipartForm.parse(contentType, Bytes.wrap(progress.takeBody()), maxParts);
     }
 
+    /** The same for a body that may also be a JSON object, in which the members that are files are texts in Base64. */
+    public Map<String, MultipartForm.FormPart> takeFormOrJson(int maxParts, Predicate<String> isFile) {
+        return isJson() ? JsonForm.parse(progress.takeBody(), maxParts, isFile) : takeForm(maxParts);
+    }
+
     /** The unchecked bytes of the body, whatever type the client has declared. A body can be taken only once. */
     public Bytes takeBytes() {
         return Bytes.wrap(progress.takeBody());
@@ -68,11 +74,15 @@ public record AuthorizedRequest(
      * @throws HttpProblem unless the client has declared it as JSON
      */
     public byte[] takeBody() {
-        String mediaType = head.headers().find("content-type").orElse("").toLowerCase(Locale.ROOT);
-        if (!mediaType.startsWith(MediaTypes.JSON)) {
+        if (!isJson()) {
             throw new HttpProblem(
                     HttpStatus.UNSUPPORTED_MEDIA_TYPE, "MALFORMED", "send Content-Type: application/json");
         }
         return progress.takeBody();
+    }
+
+    private boolean isJson() {
+        String mediaType = head.headers().find("content-type").orElse("").toLowerCase(Locale.ROOT);
+        return mediaType.startsWith(MediaTypes.JSON);
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
@@ -27,6 +28,8 @@ public final class MultipartForm {
     private static final Pattern NAME =
             Pattern.compile("(?im)^content-disposition: *form-data *; *name=(\"?)([^\";\\s]+)\\1");
     private static final Pattern JSON = Pattern.compile("(?im)^content-type: *application/json");
+    private static final Pattern FILE = Pattern.compile("(?i); *filename\\*?=");
+    private static final Pattern OTHER_CHARSET = Pattern.compile("(?i); *charset=(?!\"?utf-?8)");
 
     /**
      * A part of a form.
@@ -78,9 +81,17 @@ public final class MultipartForm {
             Matcher name = NAME.matcher(head);
             require(name.find(), "names each part in a header Content-Disposition");
             FormPart part = new FormPart(JSON.matcher(head).find(), upTo(delimiter, body.size()));
+            require(!mayBeGarbled(head, part.content()), "has its texts in UTF-8");
             require(parts.putIfAbsent(name.group(2), part) == null, "has each name once");
         }
         return parts;
+    }
+
+    /** Java's clients send texts in Latin-1 by default, with a question mark for each letter that it lacks. */
+    private static boolean mayBeGarbled(String head, Bytes content) {
+        return OTHER_CHARSET.matcher(head).find()
+                && !FILE.matcher(head).find()
+                && IntStream.range(0, content.size()).anyMatch(index -> content.get(index) == '?');
     }
 
     private boolean isAt(int index, Bytes expected) {

@@ -122,7 +122,7 @@ public final class DepositRoute {
         if (Bytes.utf8(organisation.orElse("")).size() > MAX_ORGANISATION_BYTES) {
             throw HttpProblem.malformed("keptFor has at most " + MAX_ORGANISATION_BYTES + " bytes");
         }
-        Map<String, FormPart> form = request.takeForm(RecordType.MAX_FIELDS + 1);
+        Map<String, FormPart> form = request.takeFormOrJson(RecordType.MAX_FIELDS + 1, record::isBlob);
         Hash random = Optional.ofNullable(form.remove(RANDOM))
                 .map(DepositRoute::randomIn)
                 .orElse(Hash.ZERO);

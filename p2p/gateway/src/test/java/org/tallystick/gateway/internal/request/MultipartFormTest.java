@@ -46,6 +46,16 @@ class MultipartFormTest {
     }
 
     @Test
+    void aTextThatMayHaveLostLettersToItsCharsetIsRejected() {
+        String latin = "--b\r\nContent-Disposition: form-data; name=name\r\n"
+                + "Content-Type: text/plain; charset=ISO-8859-1\r\n\r\n?ahin\r\n--b--";
+        assertThatThrownBy(() -> parse(latin)).hasMessageContaining("UTF-8");
+        assertThat(parse(latin.replace("?", "S"))).hasSize(1);
+        assertThat(parse(latin.replace("ISO-8859-1", "UTF-8"))).hasSize(1);
+        assertThat(parse(latin.replace("=name", "=name; filename=a"))).hasSize(1);
+    }
+
+    @Test
     void partsAndTheirHeadsAreBounded() {
         assertThatThrownBy(() -> MultipartForm.parse(TYPE, Bytes.utf8(FORM), 1))
                 .hasMessageContaining("at most 1 parts");
