@@ -1,7 +1,7 @@
 // What the client offers for a quote, and what a sponsor signs.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { offerFor } from '#gateway/js/client/fees.js';
+import { agreeOnFee, offerFor } from '#gateway/js/client/fees.js';
 import { signAsSponsor, signTransaction } from '#gateway/tallystick.js';
 import { KEY_A, KEY_B, hashOfBytes } from './vectors.mjs';
 
@@ -59,4 +59,14 @@ test('a sponsor decides by the bytes that it signs', async () => {
 
   await assert.rejects(upTo(8_999n), { reason: 'FEE_DECLINED' });
   assert.notDeepEqual(await upTo(9_000n), asked.signatures, 'it is no signature of a sender');
+});
+
+test('only true agrees to a fee, not what a dismissed dialog gives', async () => {
+  const connection = /** @type {never} */ ({ json: async () => ({ quote: QUOTE }) });
+  const draft = { sender: KEY_A.account, contract: 'token', call: Uint8Array.of(1), resourceLimit: '9', signatures: 1 };
+  const answer = (/** @type {any} */ result) => agreeOnFee(connection, ECONOMY, { confirm: async () => result }, draft);
+  for (const result of [undefined, null, 'cancel', { isConfirmed: false }]) {
+    await assert.rejects(answer(result), { reason: 'FEE_DECLINED' });
+  }
+  assert.ok((await answer(true)).fee);
 });

@@ -17,7 +17,8 @@ import { Key, signWithAll } from './keys.js';
  * @property {number | bigint | string} [tip] for each unit, to go before lower tips
  * @property {{account: string, sign: (transaction: SignedTransaction) => Promise<string[]>}} [sponsor] pays in place of
  *   the sender; `sign` fetches the result of its `signAsSponsor`
- * @property {(offer: {max: bigint, symbol: string}) => Promise<boolean>} [confirm] is asked before each signature
+ * @property {(offer: {max: bigint, symbol: string}) => Promise<boolean>} [confirm] is asked before each signature;
+ *   any answer but `true` declines
  */
 
 /** @typedef {Record<'basePrice' | 'resourceLimit' | 'sizeUnits' | 'signatureUnits', string>} Quote */
@@ -76,7 +77,7 @@ export async function agreeOnFee(connection, economy, payment, { sender, contrac
     return { resourceLimit };
   }
   const offer = offerFor(quote, economy, payment, { signatures, maxResourceLimit: resourceLimit });
-  const isAgreed = (await payment.confirm?.({ max: offer.fee.max, symbol: economy.symbol })) ?? true;
+  const isAgreed = !payment.confirm || (await payment.confirm({ max: offer.fee.max, symbol: economy.symbol })) === true;
   check(isAgreed, 'the fee was declined, and nothing was signed', 'FEE_DECLINED');
   return offer;
 }
