@@ -250,3 +250,39 @@ test('an endless answer is given up', async (context) => {
   await assert.rejects(client.get('/v1/status'), { reason: 'UNREACHABLE' });
   assert.ok(isCancelled);
 });
+
+test('the limit and the question of a payment count, also as members of a class', async (context) => {
+  class Wallet {
+    #isAgreed = false;
+    get limit() {
+      return 100;
+    }
+    async confirm() {
+      return this.#isAgreed;
+    }
+  }
+  const quoteAt = (/** @type {string} */ basePrice) =>
+    Response.json({ quote: { basePrice, resourceLimit: '1', sizeUnits: '0', signatureUnits: '0' } });
+  await clientWith(context, quoteAt('101'), quoteAt('100'));
+  const client = await connect(URL_OF_GATEWAY, { key: KEY_A, chainId: CHAIN_ID, payment: new Wallet() });
+  client.genesis.economy = { symbol: 'TLY', minPrice: '1' };
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'FEE_TOO_LOW' });
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'FEE_DECLINED' });
+});
+
+test('no filter of a list or a stream is lost, whatever object holds it', async (context) => {
+  class Filters {
+    get contract() {
+      return 'token';
+    }
+    get where() {
+      return 'value.amount:ge:10';
+    }
+  }
+  const { client, requests } = await clientWith(context, eventStream('id: 5\ndata: {}'));
+  await client.stream('events', new Filters()).next();
+  assert.equal(requests[0].url.searchParams.get('contract'), 'token');
+  for (const filters of [new Filters(), new URLSearchParams('limit=1'), new Map([['limit', 1]])]) {
+    await assert.rejects(client.list('token', 'Issued', /** @type {never} */ (filters)), { reason: 'MALFORMED' });
+  }
+});

@@ -6,7 +6,7 @@ import { Connection, queryString, settableClock } from './connection.js';
 import { check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
-import { bindMethods, snapshot } from './objects.js';
+import { bindMethods, copyOptions, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
 import { renewingTrust, verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
@@ -152,7 +152,7 @@ export class Client {
     this.contracts = contracts;
 
     this.#connection = new Connection(this, () => this.#trustedSchemas.clear());
-    this.#payment = { ...payment };
+    this.#payment = copyOptions(payment ?? {}, ['limit', 'tip', 'sponsor', 'confirm']);
     this.#lanes = new Lanes(genesis.config.lanes);
     this.#contracts = contracts;
 
@@ -186,8 +186,8 @@ export class Client {
    * @param {QueryParameters} [parameters]
    * @returns {Promise<any>}
    */
-  get(path, parameters) {
-    return this.#connection.json(parameters ? path + queryString(parameters) : path);
+  async get(path, parameters) {
+    return this.#connection.json(parameters ? path + queryString(snapshot(parameters, 'parameters')) : path);
   }
 
   /**

@@ -21,6 +21,21 @@ export function bindMethods(object, prototype) {
 }
 
 /**
+ * Copies the named options. A spread would lose the getters and methods of a class.
+ * @template {object} T
+ * @param {T} options
+ * @param {readonly (keyof T)[]} names
+ * @returns {T}
+ */
+export function copyOptions(options, names) {
+  const members = names.map((name) => {
+    const member = options[name];
+    return [name, typeof member === 'function' ? member.bind(options) : member];
+  });
+  return Object.fromEntries(members);
+}
+
+/**
  * Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox.
  * @param {unknown} value
  * @returns {value is Date}

@@ -1,6 +1,7 @@
 // Follows a stream of server-sent events across lost connections, and polls where no connection can be kept.
 import { isTransient, notFromGateway, pause, queryString } from './connection.js';
 import { LedgerError } from './errors.js';
+import { copyOptions } from './objects.js';
 
 /** @import { Connection } from './connection.js' */
 
@@ -165,7 +166,7 @@ export class ResumingStream {
   constructor(connection, kind, options) {
     this.#connection = connection;
     this.#kind = kind;
-    this.#options = { ...options };
+    this.#options = copyOptions(options, ['contract', 'name', 'signal', 'onConnection', 'patience']);
     this.#position = options.from;
   }
 
