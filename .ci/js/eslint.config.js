@@ -42,6 +42,18 @@ export default [
     languageOptions: { globals: globals.browser },
   },
   {
+    files: ['**/gateway/js/client/**'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: "BinaryExpression[operator='**']:not([left.raw=/^[0-9]+$/])",
+          message: 'For old targets Babel turns this into Math.pow, which takes no BigInt. Shift or multiply.',
+        },
+      ],
+    },
+  },
+  {
     files: ['**/src/test/**', '.ci/**'],
     languageOptions: { globals: { ...globals.browser, ...globals.nodeBuiltin } },
   },

@@ -10,8 +10,8 @@ import { fromHex, join, toHex } from './bytes.js';
 
 const SIZE = 32;
 export const SIGN_BIT = 255n;
-export const FIELD = 2n ** 255n - 19n;
-export const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
+export const FIELD = (1n << 255n) - 19n;
+export const GROUP_ORDER = (1n << 252n) + 27742317777372353535851937790883648493n;
 const COFACTOR_DOUBLINGS = 3;
 export const CURVE_D = 37095705934669439343138083508754565189542113879843219016388785533085940283555n;
 const ROOT_OF_MINUS_ONE = 19681161376707505956807079304988542015446066515923890162744021073123829784752n;
@@ -124,8 +124,8 @@ export function decodePoint(bytes) {
   const y = number - (sign << SIGN_BIT);
   const numerator = reduce(y * y - 1n);
   const denominator = reduce(CURVE_D * y * y + 1n);
-  const root = power(reduce(numerator * denominator ** 7n), (FIELD - 5n) / 8n);
-  const candidate = reduce(numerator * denominator ** 3n * root);
+  const root = power(reduce(numerator * power(denominator, 7n)), (FIELD - 5n) / 8n);
+  const candidate = reduce(numerator * power(denominator, 3n) * root);
   const x = [candidate, reduce(candidate * ROOT_OF_MINUS_ONE)].find(
     (value) => reduce(denominator * value * value) === numerator,
   );
@@ -151,7 +151,7 @@ async function hashToScalar(...parts) {
  */
 async function expand(seed) {
   const digest = await sha512(seed);
-  const scalar = (toNumber(digest.subarray(0, SIZE)) & (2n ** 254n - 8n)) | (2n ** 254n);
+  const scalar = (toNumber(digest.subarray(0, SIZE)) & ((1n << 254n) - 8n)) | (1n << 254n);
   return { scalar, prefix: digest.subarray(SIZE), publicKey: encodePoint(multiply(scalar, BASE)) };
 }
 
