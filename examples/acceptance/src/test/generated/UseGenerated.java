@@ -9,6 +9,7 @@ import org.openapitools.client.model.ApiAddRecord;
 import org.openapitools.client.model.ApiCircleOrDotVariant;
 import org.openapitools.client.model.ApiClientRecord;
 import org.openapitools.client.model.ApiContactRecord;
+import org.openapitools.client.model.ApiDrawingRecord;
 import org.openapitools.client.model.ApiKindChoice;
 import org.openapitools.client.model.ApiLetterRecord;
 import org.openapitools.client.model.ApiPayRecord;
@@ -46,6 +47,10 @@ public final class UseGenerated {
         ApiTermsRecord terms =
                 new ApiTermsRecord().day("2026-01-31").month("2026-02").term("-PT0.5S").rate("1.000000000000000001");
         expectSame(terms, api.queryApiTerms(terms).getValue());
+
+        JsonNode drawing = json.readTree("{\"slots\":[null,{\"_type\":\"Dot\"}],\"rows\":[]}");
+        ApiDrawingRecord drawn = api.queryApiDrawing(json.treeToValue(drawing, ApiDrawingRecord.class)).getValue();
+        expectSame(drawing, json.<JsonNode>valueToTree(drawn));
 
         var members = json.createObjectNode().put("open", true);
         for (String name : NUMBERS.split(" ")) {

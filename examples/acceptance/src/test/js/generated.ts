@@ -52,6 +52,8 @@ async function echo() {
     payment: { _type: 'Card', type: 'debit' },
   };
   expectSame(pay, (await api.queryApiPay({ apiPayRecord: pay })).value);
+  const drawing = { slots: [null], rows: [[{ _type: 'Dot' }]] };
+  expectSame(drawing, (await api.queryApiDrawing({ apiDrawingRecord: drawing })).value);
   const terms = { day: '2026-01-31', month: '2026-02', term: '-PT0.5S', rate: '1.000000000000000001' };
   expectSame(terms, (await api.queryApiTerms({ apiTermsRecord: terms })).value);
   expectSame({ url: 1, uRL: 2 }, (await api.queryApiUrl2({ body: { url: 1, uRL: 2 } })).value);

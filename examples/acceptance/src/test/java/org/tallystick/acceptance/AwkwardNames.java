@@ -117,6 +117,12 @@ public final class AwkwardNames {
 
         public record Pay(@MaxItems(3) List<Shape> shapes, Shape shape, Payment payment) implements Query<Pay> {}
 
+        public record Drawing(
+                Optional<@MaxItems(3) List<Integer>> layers,
+                @MaxItems(3) List<Optional<Shape>> slots,
+                @MaxItems(3) List<@MaxItems(3) List<Shape>> rows)
+                implements Query<Drawing> {}
+
         public record Box<T>(T content) {}
 
         public record BoxCircle(Box<Circle> box) implements Query<Integer> {}
@@ -191,6 +197,7 @@ public final class AwkwardNames {
             query(Capitals.URL.class, (query, state) -> 0);
             query(Terms.class, (query, state) -> query);
             query(Pay.class, (query, state) -> query);
+            query(Drawing.class, (query, state) -> query);
             query(Scope.class, (query, state) -> Optional.empty());
             query(Language.class, (query, state) -> 0);
             query(Same.class, (query, state) -> 0);

@@ -50,9 +50,9 @@ final class ContractTypes {
         } else if (type instanceof FieldType.Variant variant) {
             return variantSchema(variant);
         } else if (type instanceof FieldType.Maybe maybe) { // its record does not list it as required
-            return schemaOf(maybe.of());
+            return JsonSchemas.optional(schemaOf(maybe.of()));
         } else if (type instanceof FieldType.Sequence list) {
-            return listSchema(list);
+            return listSchema(list, /* isInner= */ false);
         } else if (type instanceof FieldType.Choice choice) {
             return defineOnce(choice, choice.name(), "Choice", () -> choiceSchema(choice));
         } else if (type instanceof FieldType.Text text) {
@@ -76,9 +76,27 @@ final class ContractTypes {
         return defineOnce(record, record.name(), "Record", () -> objectSchema(record, files));
     }
 
-    private Map<String, Object> listSchema(FieldType.Sequence list) {
-        Map<String, Object> item = schemaOf(list.of());
-        if (list.of() instanceof FieldType.Maybe) {
+    /**
+     * Items are plain objects where classes would not work: generated TypeScript converts no item of an inner list, and generated
+     * Java reads no absent variant.
+     */
+    private Map<String, Object> listSchema(FieldType.Sequence list, boolean isInner) {
+        boolean hasGaps = list.of() instanceof FieldType.Maybe;
+        FieldType type = list.of();
+        while (type instanceof FieldType.Maybe maybe) {
+            type = maybe.of();
+        }
+        Map<String, Object> item;
+        if (type instanceof FieldType.Sequence inner) {
+            item = listSchema(inner, /* isInner= */ true);
+        } else if (type instanceof FieldType.Variant variant && (isInner || hasGaps)) {
+            item = plainObject(variant.options(), ContractTypes::tagAndFieldNames);
+        } else if (type instanceof RecordType record && isInner) {
+            item = plainObject(List.of(record), ContractTypes::fieldNames);
+        } else {
+            item = schemaOf(type);
+        }
+        if (hasGaps) {
             item = JsonSchemas.oneOf(List.of(item, JsonSchemas.ofType("null").build()));
         }
         return JsonSchemas.ofType("array")

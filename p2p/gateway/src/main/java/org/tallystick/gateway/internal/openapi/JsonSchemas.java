@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.openapi;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.internal.schema.TimeFields;
@@ -14,7 +15,8 @@ final class JsonSchemas {
     static final Map<String, Object> STRING = ofType("string").build();
     static final Map<String, Object> BINARY =
             ofType("string").and("format", "binary").build();
-    static final Map<String, Object> BASE64 = ofType("string").and("format", "byte").build();
+    static final Map<String, Object> BASE64 =
+            ofType("string").and("format", "byte").build();
 
     private JsonSchemas() {}
 
@@ -25,6 +27,13 @@ final class JsonSchemas {
 
     static Map<String, Object> arrayOf(Map<String, Object> items) {
         return ofType("array").and("items", items).build();
+    }
+
+    /** For a member that can be absent. Generated Java turns an absent list into an empty one, unless it may be null. */
+    static Map<String, Object> optional(Map<String, Object> schema) {
+        Map<String, Object> copy = new LinkedHashMap<>(schema);
+        copy.replace("type", "array", List.of("array", "null"));
+        return copy;
     }
 
     static JsonMembers enumOf(List<?> constants) {

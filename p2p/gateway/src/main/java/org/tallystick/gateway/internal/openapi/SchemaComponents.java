@@ -48,7 +48,9 @@ final class SchemaComponents {
     Map<String, Object> schemaOf(Type type) {
         if (type instanceof ParameterizedType listOrOptional) {
             Map<String, Object> element = schemaOf(listOrOptional.getActualTypeArguments()[0]);
-            return listOrOptional.getRawType() == List.class ? JsonSchemas.arrayOf(element) : element;
+            return listOrOptional.getRawType() == List.class
+                    ? JsonSchemas.arrayOf(element)
+                    : JsonSchemas.optional(element);
         }
         Class<?> plain = (Class<?>) type;
         if (ReplyJson.isObject(plain)) {

@@ -41,7 +41,11 @@ class ContractTypesTest {
             Payment payment,
             Vehicle vehicle,
             Link link,
-            @MaxItems(2) List<Optional<Integer>> bays) implements Call<Void> {}
+            Optional<@MaxItems(2) List<Integer>> floors,
+            @MaxItems(2) List<Optional<Payment>> deposits,
+            @MaxItems(2) List<@MaxItems(2) List<Cash>> tills,
+            @MaxItems(2) List<Optional<Integer>> bays)
+            implements Call<Void> {}
 
     public static final class Parking extends RecordContract {
         Parking() {
@@ -87,6 +91,17 @@ class ContractTypesTest {
     @Test
     void constantsThatDifferOnlyInCaseGetDistinctNames() {
         assertThat(schemaNamed("CarParkZoneChoice")).contains("'x-enum-varnames':['NORTH','NORTH2']");
+    }
+
+    @Test
+    void anAbsentListDiffersFromAnEmptyOne() {
+        assertThat(schemaNamed("CarParkParkRecord")).contains("'floors':{'type':['array','null']");
+    }
+
+    @Test
+    void itemsThatGeneratedClientsCannotConvertArePlainObjects() {
+        assertThat(schemaNamed("CarParkParkRecord"))
+                .contains("A plain object: Cash with _type, cents; or Voucher", "A plain object: Cash with cents");
     }
 
     @Test
