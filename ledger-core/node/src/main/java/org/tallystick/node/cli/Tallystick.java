@@ -91,6 +91,7 @@ public final class Tallystick {
             names = {"-d", "--directory"},
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
+            converter = AsTyped.class,
             description = "The node's directory. Default: ledger.")
     private Path directory;
 
@@ -431,7 +432,7 @@ public final class Tallystick {
     /** Reads the settings from the file in the node's directory; a variable of the environment overrides the file. */
     private NodeSettings hostSettings() throws IOException {
         Path home = directory != null
-                ? directory
+                ? files.resolve(directory.toString())
                 : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
         SettingsFile values =
                 SettingsFile.of(SettingsFile.read(home), environment).with(Setting.DIRECTORY, home.toString());
@@ -451,6 +452,14 @@ public final class Tallystick {
             throw Exit.USAGE.because("this command takes no --tenant; see tallystick tenant --help");
         }
         return settingsAsOwner();
+    }
+
+    /** The node does not compare its directory with the caller's view: a command may have waited since before it existed. */
+    static final class AsTyped implements CommandLine.ITypeConverter<Path> {
+        @Override
+        public Path convert(String name) {
+            return Path.of(name);
+        }
     }
 
     @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")
