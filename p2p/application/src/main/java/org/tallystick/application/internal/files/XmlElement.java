@@ -46,7 +46,10 @@ record XmlElement(String name, String file, int line, String currency, String te
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             SAXParser parser = factory.newSAXParser();
             parser.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
-            parser.parse(source(bytes), handler);
+            XmlNameLimit reader = new XmlNameLimit(parser.getXMLReader());
+            reader.setContentHandler(handler);
+            reader.setErrorHandler(handler);
+            reader.parse(source(bytes));
         } catch (SAXParseException e) {
             throw new UnreadableFileException(Problem.BAD_XML, file + ":" + Math.max(1, e.getLineNumber()));
         } catch (SAXException e) {

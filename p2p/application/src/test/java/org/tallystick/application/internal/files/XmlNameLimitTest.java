@@ -1,0 +1,34 @@
+package org.tallystick.application.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.UnreadableFileException.Problem;
+import org.xml.sax.helpers.DefaultHandler;
+
+class XmlNameLimitTest {
+    /** Repeats some markup, each time with another number for its {@code #}. */
+    private static void scan(String markup) throws UnreadableFileException {
+        String document = IntStream.range(0, XmlNameLimit.MAX_NAMES)
+                .mapToObj(number -> markup.replace("#", Integer.toString(number)))
+                .collect(Collectors.joining("", "<root>", "</root>"));
+        XmlElement.scan("part.xml", document.getBytes(UTF_8), new DefaultHandler());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<a#/>", "<a b#=''/>", "<a xmlns:p#='urn:x'/>", "<a xmlns='urn:#'/>", "<?target# data?>"})
+    void namesOfEveryKindMayRepeatButNotKeepChanging(String markup) throws UnreadableFileException {
+        scan(markup.replace("#", "1"));
+
+        assertThatThrownBy(() -> scan(markup))
+                .isInstanceOfSatisfying(
+                        UnreadableFileException.class,
+                        refusal -> assertThat(refusal.problem()).isEqualTo(Problem.TOO_LARGE));
+    }
+}
