@@ -34,6 +34,14 @@ record PollRecordReport(
         return proof.map(verified -> verified.proof().subject().chainId().toHex());
     }
 
+    /** The accepted recoveries on which the proof rests. */
+    private List<String> recoveryIds() {
+        return proof.stream()
+                .flatMap(verified -> verified.recoveries().stream())
+                .map(recovery -> recovery.id().toHex())
+                .toList();
+    }
+
     private Optional<Phase> phase() {
         return rows.map(poll -> poll.head().phase());
     }
@@ -115,26 +123,39 @@ record PollRecordReport(
     Map<String, Object> json() {
         String withoutResult = isVoid() ? "VOID" : "NO_RESULT";
         return JsonText.object(
-                "verdict", record.result().isPresent() ? "VALID" : withoutResult,
-                "poll", record.poll(),
-                "name", record.name(),
-                "trustees", record.trustees(),
-                "threshold", record.threshold(),
-                "credentials", record.credentials(),
-                "ballots", record.ballots(),
-                "replacedBallots", record.replacedBallots(),
-                "lastEvent", record.lastEvent().toHex(),
-                "chainId", chainId().orElse(null),
+                "verdict",
+                record.result().isPresent() ? "VALID" : withoutResult,
+                "poll",
+                record.poll(),
+                "name",
+                record.name(),
+                "trustees",
+                record.trustees(),
+                "threshold",
+                record.threshold(),
+                "credentials",
+                record.credentials(),
+                "ballots",
+                record.ballots(),
+                "replacedBallots",
+                record.replacedBallots(),
+                "lastEvent",
+                record.lastEvent().toHex(),
+                "chainId",
+                chainId().orElse(null),
                 "block",
-                        proof.map(verified -> verified.proof().subject().height())
-                                .orElse(null),
-                "phase", phase().orElse(null),
-                "result", record.result().orElse(null),
+                proof.map(verified -> verified.proof().subject().height()).orElse(null),
+                "recoveries",
+                recoveryIds(),
+                "phase",
+                phase().orElse(null),
+                "result",
+                record.result().orElse(null),
                 "winners",
-                        rows.flatMap(poll -> poll.head().result())
-                                .map(result -> result.questions().stream()
-                                        .map(QuestionResult::winners)
-                                        .toList())
-                                .orElse(null));
+                rows.flatMap(poll -> poll.head().result())
+                        .map(result -> result.questions().stream()
+                                .map(QuestionResult::winners)
+                                .toList())
+                        .orElse(null));
     }
 }

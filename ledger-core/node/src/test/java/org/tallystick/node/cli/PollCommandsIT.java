@@ -121,11 +121,12 @@ class PollCommandsIT {
             assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
             onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
             onlyAProofShowsThatThePollIsVoid(poll, settings.path(Setting.GENESIS));
-            aVoterFollowsARecoveryOnlyByItsId(vote + ballot(), received);
+            Hash recovery = aVoterFollowsARecoveryOnlyByItsId(vote + ballot(), received);
+            aVerdictInJsonNamesTheRecovery(poll, settings.path(Setting.GENESIS), recovery);
         }
     }
 
-    private void aVoterFollowsARecoveryOnlyByItsId(String lookUp, String received) {
+    private Hash aVoterFollowsARecoveryOnlyByItsId(String lookUp, String received) {
         // A trustee's late call can overtake the statement.
         Hash id = await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(this::recover, Objects::nonNull);
         node.ledger()
@@ -136,6 +137,15 @@ class PollCommandsIT {
         assertThat(here(lookUp, Exit.NOT_READY)).contains("no ballot was sent", "recovery");
         here(lookUp + " --accept-recovery " + Hash.ZERO.toHex(), Exit.NOT_READY);
         assertThat(here(lookUp + " --accept-recovery " + id.toHex(), Exit.OK)).endsWith(received);
+        return id;
+    }
+
+    private void aVerdictInJsonNamesTheRecovery(String poll, Path genesis, Hash recovery) {
+        atNode("poll-export " + poll + " late", Exit.OK);
+        String verify = "verify-poll late/" + poll + ".bel --json --genesis " + directory.relativize(genesis)
+                + " --proof late/" + poll + ".proof --accept-recovery " + recovery.toHex();
+
+        assertThat(here(verify, Exit.OK)).contains("\"recoveries\":[\"" + recovery.toHex() + "\"]");
     }
 
     /** Has all governors name the same validator again, and returns the id of that recovery. */
