@@ -16,12 +16,14 @@ public final class Access {
     private final int perMinute;
     private final int perCaller;
     private final int atOnce;
+    private final boolean takesTurns;
 
     private Access(BiPredicate<Kit, AccountId> rule, int perMinute) {
-        this(rule, perMinute, 0, 0);
+        this(rule, perMinute, 0, 0, /* takesTurns= */ false);
     }
 
-    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller, int atOnce) {
+    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller, int atOnce, boolean takesTurns) {
+        this.takesTurns = takesTurns;
         this.atOnce = atOnce;
         this.perCaller = perCaller;
         this.rule = rule;
@@ -77,7 +79,8 @@ public final class Access {
                 rule.or(other.rule),
                 Math.max(perMinute, other.perMinute),
                 Math.max(perCaller, other.perCaller),
-                Math.max(atOnce, other.atOnce));
+                Math.max(atOnce, other.atOnce),
+                takesTurns || other.takesTurns);
     }
 
     /**
@@ -89,7 +92,7 @@ public final class Access {
         if (calls < 1) {
             throw new IllegalArgumentException("a key needs at least 1 call a minute, not " + calls);
         }
-        return new Access(rule, perMinute, calls, atOnce);
+        return new Access(rule, perMinute, calls, atOnce, takesTurns);
     }
 
     /**
@@ -102,7 +105,20 @@ public final class Access {
         if (calls < 2) {
             throw new IllegalArgumentException("callers need at least 2 places to share, not " + calls);
         }
-        return new Access(rule, perMinute, perCaller, calls);
+        return new Access(rule, perMinute, perCaller, calls, takesTurns);
+    }
+
+    /**
+     * The same, for a handler that needs much memory, such as one that reads an uploaded list. Of all such operations together, one call
+     * of staff runs at a time, and one of other callers. Further calls wait in order of arrival.
+     */
+    public Access inTurns() {
+        return new Access(rule, perMinute, perCaller, atOnce, /* takesTurns= */ true);
+    }
+
+    /** Whether the handler runs {@linkplain #inTurns() in turns}. */
+    public boolean takesTurns() {
+        return takesTurns;
     }
 
     /** The calls that may run at once; 0 if only the workers bound them. */

@@ -30,4 +30,11 @@ class AccessTest {
         assertThatIllegalArgumentException().isThrownBy(() -> known.eachAtMost(0));
         assertThatIllegalArgumentException().isThrownBy(() -> Access.anyone(9));
     }
+
+    @Test
+    void takingTurnsSurvivesEveryOtherLimit() {
+        assertThat(known.takesTurns()).isFalse();
+        assertThat(known.or(known.inTurns()).or(known).atOnce(4).eachAtMost(7).takesTurns())
+                .isTrue();
+    }
 }

@@ -12,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -80,8 +78,8 @@ final class OperationDispatcher {
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
-    private final Lock parsingForStaff = new ReentrantLock(/* fair= */ true);
-    private final Lock parsingForOthers = new ReentrantLock(/* fair= */ true);
+    private final Turns parsing = new Turns();
+    private final Turns handling = new Turns();
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
     private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
@@ -150,8 +148,11 @@ final class OperationDispatcher {
         Object asked = parse(operation.type(), json.toUtf8(), caller);
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
-            CompletableFuture<Bytes> answer =
-                    enteringRefusal(operation, caller, seen, () -> run(operation, asked, caller, seen));
+            CompletableFuture<Bytes> answer = enteringRefusal(
+                    operation,
+                    caller,
+                    seen,
+                    () -> inTurn(operation, caller, () -> run(operation, asked, caller, seen)));
             if (caller.isStaff()) {
                 readings.enter(caller.caller(), operation.name(), seen);
             }
@@ -228,7 +229,11 @@ final class OperationDispatcher {
                 kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
         Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
         Request request = new SignedRequest(kit, caller, filer);
-        Bytes answer = enteringRefusal(operation, caller, seen, () -> run(operation, asked, request, seen))
+        Bytes answer = enteringRefusal(
+                        operation,
+                        caller,
+                        seen,
+                        () -> inTurn(operation, caller, () -> run(operation, asked, request, seen)))
                 .join();
         if (caller.isStaff()) {
             transactions.send(List.of());
@@ -248,6 +253,10 @@ final class OperationDispatcher {
             }
             throw e;
         }
+    }
+
+    private <T> T inTurn(Registered operation, Caller caller, Supplier<T> handler) {
+        return operation.access().takesTurns() ? handling.take(caller.isStaff(), handler) : handler.get();
     }
 
     /** The future is complete, unless the handler is that of a long poll. */
@@ -282,18 +291,11 @@ final class OperationDispatcher {
         }
     }
 
-    /** Parsing can take a hundred times the memory of the text, so large requests take turns. Staff wait only for staff. */
+    /** Parsing can take a hundred times the memory of the text, so large requests take turns. */
     private Object parse(Class<?> type, String json, Caller caller) {
-        if (json.length() <= MAX_SMALL_JSON) {
-            return parse(type, json);
-        }
-        Lock turn = caller.isStaff() ? parsingForStaff : parsingForOthers;
-        turn.lock();
-        try {
-            return parse(type, json);
-        } finally {
-            turn.unlock();
-        }
+        return json.length() <= MAX_SMALL_JSON
+                ? parse(type, json)
+                : parsing.take(caller.isStaff(), () -> parse(type, json));
     }
 
     private static Object parse(Class<?> type, String json) {

@@ -2,9 +2,11 @@ package org.tallystick.application.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -269,5 +271,22 @@ class OperationDispatcherTest {
                 .isInstanceOf(IllegalArgumentException.class));
 
         assertThat(allocated).isLessThan(10L * json.size());
+    }
+
+    @Test
+    void aHandlerThatTakesTurnsWaitsForTheOneBeforeItAndDelaysNoOther() throws InterruptedException {
+        Access heavy = ALL.inTurns();
+        Thread second = new Thread(() -> read(shop(2), heavy, "{}", () -> served.add("second")));
+
+        read(shop(1), heavy, "{}", () -> {
+            second.start();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> second.getState() == Thread.State.WAITING || !second.isAlive());
+            browse(shop(3), "light");
+            return served.add("first");
+        });
+        second.join();
+
+        assertThat(served).containsExactly("light", "first", "second");
     }
 }

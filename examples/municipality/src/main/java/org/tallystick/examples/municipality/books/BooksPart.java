@@ -84,7 +84,7 @@ public final class BooksPart {
                 BUDGET_HOLDERS,
                 (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
         application.write(FetchTransferFile.class, APPROVERS, new TransferFiles(books)::download);
-        application.write(ImportStatement.class, APPROVERS, (upload, request) -> {
+        application.write(ImportStatement.class, APPROVERS.inTurns(), (upload, request) -> {
             try (InputStream content = upload.file().open()) {
                 return StatementIntake.take(books, content.readAllBytes(), request);
             }

@@ -64,11 +64,13 @@ public final class FamiliesPart {
     private static void installLists(Town town, FamilyOrders orders, Operations operations) {
         operations.read(
                 InspectList.class,
-                Town.OFFICERS,
+                Town.OFFICERS.inTurns(),
                 (asked, request) -> ListColumns.open(asked.file()).layout(asked.sheet()));
         operations.write(
-                PreviewList.class, Town.OFFICERS, (asked, request) -> new ListImport(town, asked.upload()).preview());
-        operations.write(ImportList.class, Town.OFFICERS, (wish, request) -> {
+                PreviewList.class,
+                Town.OFFICERS.inTurns(),
+                (asked, request) -> new ListImport(town, asked.upload()).preview());
+        operations.write(ImportList.class, Town.OFFICERS.inTurns(), (wish, request) -> {
             ListImport list = new ListImport(town, wish.upload());
             return request.prepare(
                     list.changesAccounts() ? orders.importingAccounts : orders.importing, list.steps(request));

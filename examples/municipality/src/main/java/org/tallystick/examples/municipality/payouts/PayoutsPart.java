@@ -59,7 +59,9 @@ public final class PayoutsPart {
         application.read(ListBankUploads.class, Town.STAFF, (list, request) -> evidence.latest());
         if (!town.isOperator()) {
             application.read(
-                    CheckStatement.class, Town.AUDITORS, (wish, request) -> new StatementAudit(town).check(wish));
+                    CheckStatement.class,
+                    Town.AUDITORS.inTurns(),
+                    (wish, request) -> new StatementAudit(town).check(wish));
             return;
         }
         application.index(OwedMoney.TABLE, "owed");
@@ -67,7 +69,7 @@ public final class PayoutsPart {
         application.read(ListOwed.class, Town.OFFICERS, (list, request) -> periods.owed());
         application.write(PreparePeriod.class, Town.OFFICERS, periods::prepare);
         application.write(DownloadPaymentFile.class, Town.OFFICERS, new PaymentFiles(town)::download);
-        application.write(UploadBankFile.class, Town.OFFICERS, new BankIntake(town, settlements)::upload);
+        application.write(UploadBankFile.class, Town.OFFICERS.inTurns(), new BankIntake(town, settlements)::upload);
         application.read(DownloadBankFile.class, Town.OFFICERS, (wish, request) -> evidence.download(wish.upload()));
         application.write(
                 EraseBankFile.class,

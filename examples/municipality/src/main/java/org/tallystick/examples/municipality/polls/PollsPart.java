@@ -85,12 +85,13 @@ public final class PollsPart {
         application.read(ShowPoll.class, Town.OFFICERS, (asked, request) -> drafts.show(asked.poll()));
         application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
         application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
-        application.read(InspectResidents.class, Town.OFFICERS, (asked, request) -> ResidentList.inspect(asked));
+        application.read(
+                InspectResidents.class, Town.OFFICERS.inTurns(), (asked, request) -> ResidentList.inspect(asked));
         application.write(
                 CountResidents.class,
-                Town.OFFICERS,
+                Town.OFFICERS.inTurns(),
                 (wish, request) -> ResidentList.read(wish.list()).count());
-        application.write(ChooseVoters.class, Town.OFFICERS, drafts::chooseVoters);
+        application.write(ChooseVoters.class, Town.OFFICERS.inTurns(), drafts::chooseVoters);
         application.read(
                 ShowVoterRoll.class,
                 Town.OFFICERS,

@@ -23,9 +23,7 @@ final class HoursFiles {
     /** Fifty workers on each day of a quarter. */
     static final int MAX_ROWS = 5_000;
 
-    /** For each operation. Suppliers upload too, and each file takes memory while it is read. */
-    static final int MAX_AT_ONCE = 2;
-
+    /** Suppliers upload too, and a file takes many times its size in memory while it is read. */
     private static final int MAX_BYTES = 4 << 20;
 
     private static final String WORKER = "worker";

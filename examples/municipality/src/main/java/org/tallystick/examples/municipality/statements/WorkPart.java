@@ -64,13 +64,13 @@ public final class WorkPart {
                 (prove, request) -> views.prove(organisation.partyOf(request), prove.work()));
         application.read(
                 InspectHours.class,
-                readers.atOnce(HoursFiles.MAX_AT_ONCE),
+                readers.inTurns(),
                 (inspect, request) -> HoursFiles.open(inspect.file()).layout(inspect.sheet()));
         application.read(
                 DraftTyped.class, readers, (draft, request) -> drafts.typed(organisation.partyOf(request), draft));
         application.read(
                 DraftUploaded.class,
-                readers.atOnce(HoursFiles.MAX_AT_ONCE),
+                readers.inTurns(),
                 (draft, request) -> drafts.uploaded(organisation.partyOf(request), draft));
         application.read(
                 DraftMilestone.class,

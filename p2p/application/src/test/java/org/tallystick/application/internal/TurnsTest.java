@@ -1,0 +1,46 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.LedgerBusyException;
+
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TurnsTest {
+    private final Turns turns = new Turns();
+
+    private String onAnotherThread(boolean isStaff) {
+        return CompletableFuture.supplyAsync(
+                        () -> turns.take(isStaff, () -> "served"), task -> new Thread(task).start())
+                .join();
+    }
+
+    @Test
+    void staffDoNotWaitForOtherCallers() {
+        assertThat(turns.take(/* isStaff= */ false, () -> onAnotherThread(/* isStaff= */ true)))
+                .isEqualTo("served");
+    }
+
+    @Test
+    void workThatFailsEndsItsTurn() {
+        assertThatThrownBy(() -> turns.take(
+                        /* isStaff= */ true, () -> {
+                            throw new IllegalStateException();
+                        }))
+                .isInstanceOf(IllegalStateException.class);
+
+        assertThat(onAnotherThread(/* isStaff= */ true)).isEqualTo("served");
+    }
+
+    @Test
+    void anInterruptedCallerBeginsNoWork() {
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(() -> turns.take(/* isStaff= */ true, () -> "served"))
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(Thread.interrupted()).isTrue();
+    }
+}
