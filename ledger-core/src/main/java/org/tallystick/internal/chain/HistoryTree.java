@@ -76,9 +76,9 @@ record HistoryTree(StoreReader store) {
         return known(() -> MerkleProofs.consistency(this::root, oldSize, size));
     }
 
-    private static Optional<List<Hash>> known(Supplier<List<Hash>> proof) {
+    private static <T> Optional<T> known(Supplier<T> reading) {
         try {
-            return Optional.of(proof.get());
+            return Optional.of(reading.get());
         } catch (Missing e) {
             return Optional.empty();
         }
@@ -99,6 +99,11 @@ record HistoryTree(StoreReader store) {
             }
         }
         return Optional.of(out.toBytes());
+    }
+
+    /** The root over the first blocks, at least one; empty when too little is kept here. */
+    Optional<Hash> root(long size) {
+        return known(() -> root(0, size));
     }
 
     /** The root over a part that the tree joins: complete, or the right edge. */

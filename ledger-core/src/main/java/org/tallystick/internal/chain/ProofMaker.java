@@ -214,13 +214,12 @@ public final class ProofMaker {
 
     private ProofResult history(ProofRequest request, long size) {
         long head = view.head().height();
-        Optional<BlockHeader> older = reader.header(size);
+        Optional<Hash> older = history.root(size); // a header may be an unconfirmed step of a snapshot's proof
         Optional<List<Hash>> path = history.consistency(size, head);
         if (older.isEmpty() || path.isEmpty()) {
             return new ProofResult.Pruned("the history up to block " + size + " is not kept here");
         }
-        return about(
-                request, head, List.of(new Claim.Continues(size, older.get().historyRoot(), path.get())));
+        return about(request, head, List.of(new Claim.Continues(size, older.get(), path.get())));
     }
 
     /** The first height from this one on whose block validators attest; a recovery's is attested by those above it. */

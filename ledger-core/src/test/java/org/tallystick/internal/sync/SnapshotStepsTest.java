@@ -30,6 +30,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -175,6 +176,23 @@ class SnapshotStepsTest {
     void aStepThatTheHeadersConfirmGivesItsHash() throws MalformedException {
         try (Ledger node = startFrom(snapshot(LAST_LINKED, real.steps().get(0)))) {
             assertThat(node.chain().blockHash(RECOVERY_HEIGHT).join()).contains(atRecovery.block());
+        }
+    }
+
+    /** A peer would ban this node for an offer with a false root. */
+    @Test
+    void aStepGivesNoRootToAProofOfHistory() throws MalformedException {
+        long firstPeak = 2L * Snapshot.HEADERS_BELOW;
+        EpochTransition step = real.steps().get(0);
+        Snapshot sound = snapshot(firstPeak + LAST_LINKED, step);
+        EpochTransition forged = new EpochTransition(
+                moved(step.last(), firstPeak, Hash.ZERO, Hash.ZERO), step.certificate(), step.next());
+        Snapshot taken =
+                new Snapshot(sound.header(), sound.certificate(), sound.history(), sound.below(), List.of(forged));
+        try (Ledger node = startFrom(taken)) {
+            Proof proof = node.prove(ProofRequest.history(firstPeak)).join().resultOrThrow();
+            Claim.Continues claim = (Claim.Continues) proof.claims().get(0);
+            assertThat(claim.root()).isEqualTo(sound.history().peaks().get(0));
         }
     }
 }
