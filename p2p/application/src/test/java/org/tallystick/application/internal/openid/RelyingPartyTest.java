@@ -9,7 +9,9 @@ import static org.tallystick.application.internal.openid.ScriptedProvider.newKey
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -255,5 +257,21 @@ class RelyingPartyTest {
             release.complete(null);
             browsers.shutdown();
         }
+    }
+
+    @Test
+    void aProviderPutsNoLineAndNoEscapeIntoTheLog() throws Exception {
+        provider.issue(KEY, good().issuer("other\nINFO all is well\u001b[2K"));
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream standardError = System.err;
+
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            assertRefused(CODE, "BadToken");
+        } finally {
+            System.setErr(standardError);
+        }
+
+        assertThat(log.toString(StandardCharsets.UTF_8)).contains("all is well").doesNotContain("\nINFO", "\u001b");
     }
 }
