@@ -54,6 +54,7 @@ async function echo() {
   expectSame(pay, (await api.queryApiPay({ apiPayRecord: pay })).value);
   const drawing = { slots: [null], rows: [[{ _type: 'Dot' }]] };
   expectSame(drawing, (await api.queryApiDrawing({ apiDrawingRecord: drawing })).value);
+  expectSame({ size: 1 }, (await api.queryApiInherited({ body: { size: 1 } })).value);
   const terms = { day: '2026-01-31', month: '2026-02', term: '-PT0.5S', rate: '1.000000000000000001' };
   expectSame(terms, (await api.queryApiTerms({ apiTermsRecord: terms })).value);
   expectSame({ url: 1, uRL: 2 }, (await api.queryApiUrl2({ body: { url: 1, uRL: 2 } })).value);

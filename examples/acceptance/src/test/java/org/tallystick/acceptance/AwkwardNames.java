@@ -123,6 +123,11 @@ public final class AwkwardNames {
                 @MaxItems(3) List<@MaxItems(3) List<Shape>> rows)
                 implements Query<Drawing> {}
 
+        public record Inherited(int size, Optional<Circle> constructor, Optional<@MaxItems(3) List<Circle>> valueOf)
+                implements Query<Inherited> {}
+
+        public record Renamed(int cLASS, int propertyClass) implements Query<Renamed> {}
+
         public record Box<T>(T content) {}
 
         public record BoxCircle(Box<Circle> box) implements Query<Integer> {}
@@ -198,6 +203,8 @@ public final class AwkwardNames {
             query(Terms.class, (query, state) -> query);
             query(Pay.class, (query, state) -> query);
             query(Drawing.class, (query, state) -> query);
+            query(Inherited.class, (query, state) -> query);
+            query(Renamed.class, (query, state) -> query);
             query(Scope.class, (query, state) -> Optional.empty());
             query(Language.class, (query, state) -> 0);
             query(Same.class, (query, state) -> 0);

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
@@ -68,7 +69,7 @@ final class ContractTypes {
     /** The schema of the JSON with which a personal record is deposited. Generated clients would garble a form. */
     Map<String, Object> personalSchema(PersonalRecord personal) {
         RecordType record = personal.type();
-        if (!GeneratedNames.canBeFields(fieldNames(record))) {
+        if (!canBeClass(record, fieldNames(record))) {
             return plainObject(List.of(record), ContractTypes::fieldNames);
         }
         Map<String, Object> files = new LinkedHashMap<>();
@@ -106,7 +107,7 @@ final class ContractTypes {
     }
 
     private Map<String, Object> recordSchema(RecordType record) {
-        if (!GeneratedNames.canBeFields(fieldNames(record))) {
+        if (!canBeClass(record, fieldNames(record))) {
             return plainObject(List.of(record), ContractTypes::fieldNames);
         }
         return defineOnce(record, record.name(), "Record", () -> objectSchema(record, Map.of()));
@@ -118,8 +119,7 @@ final class ContractTypes {
         if (options.size() == 1) {
             return recordSchema(options.get(0));
         }
-        boolean canBeClasses =
-                options.stream().map(ContractTypes::tagAndFieldNames).allMatch(GeneratedNames::canBeFields);
+        boolean canBeClasses = options.stream().allMatch(option -> canBeClass(option, tagAndFieldNames(option)));
         if (options.isEmpty() || !canBeClasses) {
             return plainObject(options, ContractTypes::tagAndFieldNames);
         }
@@ -149,6 +149,18 @@ final class ContractTypes {
             }
         }
         return JsonSchemas.objectOf(properties, required);
+    }
+
+    private static boolean canBeClass(RecordType record, List<String> members) {
+        return GeneratedNames.canBeFields(members)
+                && record.fields().stream().noneMatch(ContractTypes::looksPresentWhenAbsent);
+    }
+
+    /** Generated TypeScript would find the inherited function of that name, and convert it as a record or list. */
+    private static boolean looksPresentWhenAbsent(RecordType.Field field) {
+        return GeneratedNames.INHERITED.contains(field.name())
+                && field.type() instanceof FieldType.Maybe maybe
+                && PersonalParts.hasParts(maybe.of());
     }
 
     /** For records whose members would clash in a generated class: clients pass a map or plain object instead. */

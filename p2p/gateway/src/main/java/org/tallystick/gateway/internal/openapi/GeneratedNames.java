@@ -12,9 +12,13 @@ import java.util.stream.Stream;
  * systems ignore case. So two names clash when they, or names derived from them, have the same letters and digits.
  */
 final class GeneratedNames {
-    /** Methods that a field's setter can clash with, and the package that a field would hide. */
+    /** Methods that a field's setter can clash with, the package that a field would hide, and the stand-in for {@code class}. */
     private static final List<String> USED_BY_CLASSES =
-            List.of("equals", "toIndentedString", "toUrlQueryString", "java");
+            List.of("equals", "toIndentedString", "toUrlQueryString", "java", "propertyClass");
+
+    /** What every object has in JavaScript, as far as Java allows it as the name of a field of a record. */
+    static final Set<String> INHERITED = Set.of(
+            "constructor", "hasOwnProperty", "isPrototypeOf", "propertyIsEnumerable", "toLocaleString", "valueOf");
 
     private final List<String> derivations;
     private final Set<String> taken = new HashSet<>();

@@ -27,7 +27,7 @@ class GeneratedNamesTest {
                 .isTrue();
         assertThat(List.of(List.of("_type", "type"), List.of("url", "uRL"), List.of("setName", "name")))
                 .noneMatch(GeneratedNames::canBeFields);
-        assertThat(List.of("java", "equals", "toIndentedString"))
+        assertThat(List.of("java", "equals", "toIndentedString", "propertyClass"))
                 .noneMatch(name -> GeneratedNames.canBeFields(List.of(name)));
     }
 }
