@@ -78,8 +78,8 @@ final class OperationDispatcher {
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
-    private final Turns parsing = new Turns();
-    private final Turns handling = new Turns();
+    private final CallerTurns parsing = new CallerTurns();
+    private final CallerTurns handling = new CallerTurns();
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
     private final Map<String, OriginShares> places = new ConcurrentHashMap<>();

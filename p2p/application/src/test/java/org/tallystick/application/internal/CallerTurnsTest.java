@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.LedgerBusyException;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class TurnsTest {
-    private final Turns turns = new Turns();
+class CallerTurnsTest {
+    private final CallerTurns turns = new CallerTurns();
 
     private String onAnotherThread(boolean isStaff) {
         return CompletableFuture.supplyAsync(

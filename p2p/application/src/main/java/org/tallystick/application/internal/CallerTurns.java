@@ -9,7 +9,7 @@ import org.tallystick.api.LedgerBusyException;
  * Lets work that needs much memory run in order of arrival: one piece for staff, and one for all other callers. So staff wait only for
  * staff. Each caller waits on a worker of its own share, which bounds both lines. Thread-safe.
  */
-final class Turns {
+final class CallerTurns {
     private final Lock ofStaff = new ReentrantLock(/* fair= */ true);
     private final Lock ofOthers = new ReentrantLock(/* fair= */ true);
 
