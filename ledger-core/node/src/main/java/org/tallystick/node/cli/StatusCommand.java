@@ -31,10 +31,7 @@ final class StatusCommand implements Remote {
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "The longest time that --wait takes. Default: 60.")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "For all steps of --wait together. Default: 60.")
     private int timeout = 60;
 
     @Override
