@@ -84,10 +84,8 @@
     <lint.of.module />
     <!-- The compiler stops at the first; to see all of them, use -Dwerror=-g. -->
     <werror>-Werror</werror>
-    <!-- Error Prone refuses on warnings too, except for a few that are a matter of taste. -->
-    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* -Xep:CollectionUndefinedEquality:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF</errorprone.flags>
-    <!-- What matters in a library but is only noise in its tests. -->
-    <errorprone.test.flags>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF</errorprone.test.flags>
+    <!-- The sources that Error Prone leaves out, as a regular expression. -->
+    <errorprone.excluded>.*/target/.*</errorprone.excluded>
 
     <!-- libraries -->
     <accp.version>2.5.0</accp.version>
@@ -134,6 +132,8 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir.format.version>2.103.0</palantir.format.version>
+    <!-- The last version that Maven 3.8 can load. -->
+    <plexus-compiler.version>2.15.0</plexus-compiler.version>
 
     <!-- plugins -->
     <build-helper.plugin.version>3.6.1</build-helper.plugin.version>
@@ -829,7 +829,22 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <!-- As a dependency, Error Prone is loaded once for the whole build. On the processor path it would be loaded,
+                 and warm up, for each of some forty compilations. -->
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>${plexus-compiler.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+            </dependencies>
             <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
               <showWarnings>true</showWarnings>
               <compilerArgs>
                 <arg>${werror}</arg>
@@ -837,29 +852,29 @@
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XepDisableWarningsInGeneratedCode</arg>
+                <arg>-XepExcludedPaths:${errorprone.excluded}</arg>
+                <!-- Error Prone refuses on warnings too, except for a few that are a matter of taste. -->
+                <arg>-Xep:CollectionUndefinedEquality:OFF</arg>
+                <arg>-Xep:EnumOrdinal:OFF</arg>
+                <arg>-Xep:FutureReturnValueIgnored:OFF</arg>
+                <arg>-Xep:MissingSummary:OFF</arg>
+                <arg>-Xep:StringSplitter:OFF</arg>
+                <arg>-Xep:UnnecessaryLambda:OFF</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
             <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags}</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.test.flags}</arg>
+                    <!-- What matters in a library but is only noise in its tests. -->
+                    <arg>-Xep:AddressSelection:OFF</arg>
+                    <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                    <arg>-Xep:IntLongMath:OFF</arg>
+                    <arg>-Xep:NarrowCalculation:OFF</arg>
+                    <arg>-Xep:OperatorPrecedence:OFF</arg>
+                    <arg>-Xep:ReferenceEquality:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

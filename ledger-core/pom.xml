@@ -19,6 +19,8 @@
     <!-- gates.xml makes these checks while this module is being compiled. -->
     <spotless.check.skip>true</spotless.check.skip>
     <checkstyle.skip>true</checkstyle.skip>
+    <!-- The tests compile the test kit too. Its own module checks it, by the stricter rules of main code. -->
+    <errorprone.excluded>.*/(target|ledger-core/testkit/src/main)/.*</errorprone.excluded>
   </properties>
 
   <dependencies>
