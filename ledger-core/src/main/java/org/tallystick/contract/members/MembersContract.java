@@ -32,6 +32,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.NodeId;
@@ -171,7 +172,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "De bestuurders moeten eerst de validator of bestuurder {name} verwijderen.")
     public record HoldsSeat(@MaxBytes(64) String name) implements Reason {}
 
-    /** The name of a new organisation could be taken for that of a member. */
+    /** The name of a new organisation could be taken for that of a member, a validator or a governor. */
     @Label(in = "en", value = "The name looks too much like that of the member {member}.")
     @Label(in = "nl", value = "De naam lijkt te veel op die van het lid {member}.")
     public record ConfusableName(@MaxBytes(64) String member) implements Reason {}
@@ -249,7 +250,11 @@ public final class MembersContract extends QuotaRecords {
 
     private void admitOrganisation(AdmitOrganisation call, CallContext context) throws ContractRevert {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
-        Directory next = MembersState.directory(context).admit(call.name());
+        Directory all = MembersState.directory(context);
+        if (all.find(call.name()).isEmpty()) {
+            requireNoNameOfASeat((SystemContext) context, call.name());
+        }
+        Directory next = all.admit(call.name());
         for (Organisation member : next.organisations()) {
             boolean distinct = member.name().equals(call.name()) || !Names.lookAlike(member.name(), call.name());
             require(distinct, new ConfusableName(member.name()));
@@ -258,6 +263,21 @@ public final class MembersContract extends QuotaRecords {
         directory.set(context, next);
         names.put(context, find(next, call.name()).number(), call.name());
         context.emit(new OrganisationChanged(call.name(), true));
+    }
+
+    /**
+     * An organisation with the name of a seat passes for its holder, and cannot be removed while that seat lasts. So only the
+     * governors give that name, and only in the same spelling.
+     */
+    private static void requireNoNameOfASeat(SystemContext context, String name) throws ContractRevert {
+        LedgerConfig config = context.decidedConfig();
+        List<String> seats = new ArrayList<>();
+        config.validators().validators().forEach(validator -> seats.add(validator.name()));
+        config.governance().orElseThrow().governors().forEach(governor -> seats.add(governor.name()));
+        for (String seat : seats) {
+            boolean isGivenByGovernors = seat.equals(name) && byGovernors(context);
+            require(isGivenByGovernors || !Names.lookAlike(seat, name), new ConfusableName(seat));
+        }
     }
 
     private void removeOrganisation(RemoveOrganisation call, CallContext context) throws ContractRevert {

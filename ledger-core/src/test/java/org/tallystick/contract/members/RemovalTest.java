@@ -109,9 +109,14 @@ class RemovalTest {
 
     /** Throws what keeps the calls from running. */
     private void decide(Call<?>... calls) throws ContractRevert {
+        decideIn(0, calls);
+    }
+
+    private void decideIn(long epoch, Call<?>... calls) throws ContractRevert {
         List<EncodedCall> encoded = Stream.of(calls).map(RemovalTest::encode).toList();
         Hash id = bench.call(
-                assen, new GovernanceContract.Propose(Proposal.of(0, bench.now().plusSeconds(600), encoded)));
+                assen,
+                new GovernanceContract.Propose(Proposal.of(epoch, bench.now().plusSeconds(600), encoded)));
         if (!bench.events().contains(new GovernanceContract.Executed(id))) {
             bench.call(assen, new GovernanceContract.Execute(assen, id));
         }
@@ -317,6 +322,19 @@ class RemovalTest {
         assertReverts("MissingRole", () -> bench.call(clerk, new AdmitAccount("delft", breda)));
         assertReverts("MissingRole", () -> bench.call(clerk, new MembersContract.AdmitNode("delft", node)));
         assertThatIllegalArgumentException().isThrownBy(() -> new AdmitAccount("delft", GovernanceContract.ACCOUNT));
+    }
+
+    @Test
+    void noOrganisationTakesTheNameOfASeatAsItsShield() throws ContractRevert {
+        decide(
+                grant("gatekeeper", clerk, ""),
+                new Change.AddGovernor(new Governor("province", guest, key("province recovery"))));
+        bench.call(clerk, new AdmitOrganisation("assen")); // a member already
+
+        assertReverts("ConfusableName", () -> bench.call(clerk, new AdmitOrganisation("Pr0vince")));
+        assertReverts("ConfusableName", () -> bench.call(clerk, new AdmitOrganisation("province")));
+        assertReverts("ConfusableName", () -> decideIn(1, new AdmitOrganisation("Pr0vince")));
+        decideIn(1, new AdmitOrganisation("province"));
     }
 
     @Test
