@@ -65,8 +65,13 @@ final class PollForm {
     /** A minority must not decrypt, and no single trustee must be needed for it. */
     private static void checkTrustees(List<String> trustees, int threshold) throws ContractRevert {
         require(trustees.size() <= Poll.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
-        require(trustees.stream().allMatch(PollForm::isText), TermsFlaw.TRUSTEES);
+        require(trustees.stream().allMatch(PollForm::isOrganisation), TermsFlaw.TRUSTEES);
         require(threshold > trustees.size() / 2 && threshold < trustees.size(), TermsFlaw.TRUSTEES);
+    }
+
+    /** A role covers all scopes below its own, so with '/' one office could consent as any number of trustees. */
+    private static boolean isOrganisation(String name) {
+        return isText(name) && name.indexOf('/') < 0;
     }
 
     private static boolean areDistinct(List<String> texts) {

@@ -154,4 +154,10 @@ class PollFormTest {
         assertFlaw(TermsFlaw.TRUSTEES, form -> form.trustees = List.of("a", "b", "c", "a"));
         assertFlaw(TermsFlaw.TRUSTEES, form -> form.trustees = List.of("a", "b", "c", ""));
     }
+
+    @Test
+    void noOrganisationIsSeveralTrusteesByPartsOfItsScope() {
+        assertFlaw(TermsFlaw.TRUSTEES, form -> form.trustees = List.of("a", "a/b", "a/c", "d"));
+        assertFlaw(TermsFlaw.TRUSTEES, form -> form.trustees = List.of("a/b", "a/c", "a/d", "e"));
+    }
 }
