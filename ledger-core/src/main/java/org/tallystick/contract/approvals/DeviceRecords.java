@@ -115,7 +115,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
     /**
      * A row of the table {@code devices}.
      *
-     * @param confirmers the devices of those who have confirmed it; none if the governors have
+     * @param confirmers the devices of those who have confirmed it; none if the governors have. While it is half confirmed, the key that signed
      * @param since when it got this state
      */
     public record Device(DeviceState state, @MaxItems(2) List<AccountId> confirmers, Instant since) {}

@@ -59,13 +59,18 @@ record DeviceRules(
         Enrolment key = new Enrolment(scope, statement.device());
         Optional<AccountId> first = devices.get(context, key).stream()
                 .flatMap(device -> device.confirmers().stream())
-                .filter(earlier -> isConfirmed(context, scope, earlier))
+                .flatMap(earlier -> deviceOf(context, scope, earlier).stream())
                 .filter(earlier -> !enrolments.personOf(context, scope, earlier).equals(person))
                 .findFirst();
         if (first.isPresent()) {
             store(context, key, DeviceState.CONFIRMED, List.of(first.get(), confirmer));
         } else {
-            store(context, key, DeviceState.HALF_CONFIRMED, List.of(confirmer));
+            // The key, not its device, so that the withdrawal of either ends this half.
+            store(
+                    context,
+                    key,
+                    DeviceState.HALF_CONFIRMED,
+                    List.of(call.signed().signer()));
         }
     }
 

@@ -143,6 +143,20 @@ class DeviceRulesTest {
     }
 
     @Test
+    void aWithdrawnKeyLosesItsHalfOfAConfirmation() throws ContractRevert {
+        AccountId stolen = loginOn(town.anna, "anna's sign-in", "anna");
+        AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
+        confirmLaptop(stolen);
+
+        bench.decide(new WithdrawDevice(SCOPE, stolen));
+        confirmLaptop(town.bram);
+        assertThat(isConfirmed(carla)).isFalse();
+
+        confirmLaptop(town.anna);
+        assertThat(isConfirmed(carla)).isTrue();
+    }
+
+    @Test
     void theGovernorsAreTheWayBack() throws ContractRevert {
         bench.decide(new WithdrawDevice(SCOPE, town.anna), new WithdrawDevice(SCOPE, town.bram));
         AccountId anna = loginOn(laptop, "anna's sign-in", "anna");
