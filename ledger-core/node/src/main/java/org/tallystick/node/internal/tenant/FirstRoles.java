@@ -141,9 +141,7 @@ public final class FirstRoles implements LedgerService {
                 .filter(other -> other.proposal().atHeight() == 0) // else it could bring back roles that were revoked
                 .filter(other -> other.proposal().calls().equals(own.calls()))
                 .findFirst();
-        if (own.epoch() > 0
-                || ledger.now().isAfter(duty.until())
-                || isInForce(ledger, duty.grants().get(0))) {
+        if (own.epoch() > 0 || ledger.now().isAfter(duty.until()) || isAnyInForce(ledger, duty.grants())) {
             return Optional.empty();
         }
         AccountClient governor = account.apply(ledger);
@@ -167,9 +165,18 @@ public final class FirstRoles implements LedgerService {
         call.get().resultOrThrow();
     }
 
-    private static boolean isInForce(Ledger ledger, Grant grant) throws InterruptedException, ExecutionException {
-        return ledger.query(new AccessContract.HoldersOf(grant.holder().role(), Optional.empty())).get().stream()
-                .anyMatch(held -> held.holder().equals(grant.holder()));
+    /** Any one shows the decision. A founder can renounce its own role, to keep this host's vote until after a revocation. */
+    private static boolean isAnyInForce(Ledger ledger, List<Grant> grants)
+            throws InterruptedException, ExecutionException {
+        List<AccessContract.Holder> wanted = grants.stream().map(Grant::holder).toList();
+        for (String role :
+                wanted.stream().map(AccessContract.Holder::role).distinct().toList()) {
+            if (ledger.query(new AccessContract.HoldersOf(role, Optional.empty())).get().stream()
+                    .anyMatch(held -> wanted.contains(held.holder()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

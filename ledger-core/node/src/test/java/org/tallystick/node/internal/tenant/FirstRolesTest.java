@@ -109,9 +109,9 @@ class FirstRolesTest {
                 .resultOrThrow();
     }
 
-    private LedgerService hostOf(PrivateKey account, PrivateKey proposer, Instant founded, Grant grant)
+    private LedgerService hostOf(PrivateKey account, PrivateKey proposer, Instant founded, Grant... grants)
             throws IOException {
-        FirstRoles.note(directory, id(proposer), founded, List.of(grant));
+        FirstRoles.note(directory, id(proposer), founded, List.of(grants));
         LedgerService host =
                 FirstRoles.of(directory, own -> own.account(account)).orElseThrow();
         host.start(ledger);
@@ -165,6 +165,25 @@ class FirstRolesTest {
         propose(THIRD, ledger.governance().proposal(agreed));
 
         expectWarning(hostOf(SECOND, FIRST, ledger.now(), agreed), NOT_PROPOSED);
+    }
+
+    @Test
+    void aFounderThatRenouncesItsRoleGetsNoSecondDecision() throws IOException {
+        Grant[] agreed = {grant("usher", FIRST), grant("usher", SECOND)};
+        propose(FIRST, ledger.governance().proposal(agreed));
+        finish(hostOf(SECOND, FIRST, ledger.now(), agreed));
+        ledger.account(FIRST)
+                .call(new AccessContract.Renounce("usher", ""))
+                .join()
+                .resultOrThrow();
+        propose(FIRST, ledger.governance().proposal(agreed));
+
+        finish(hostOf(THIRD, FIRST, ledger.now(), agreed));
+
+        assertThat(ledger.query(new AccessContract.HoldersOf("usher", Optional.empty()))
+                        .join())
+                .extracting(AccessContract.Held::holder)
+                .containsExactly(agreed[1].holder());
     }
 
     @Test
