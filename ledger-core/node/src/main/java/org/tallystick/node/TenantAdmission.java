@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -44,7 +45,10 @@ record TenantAdmission(
         List<Member> chosen = template.chosen(founders);
         List<AccessContract.Grant> grants = template.grants(founders);
         Member own = ownAmong(chosen);
-        requireOwnGovernor(own);
+        try (NodeSettings tenant = tenants.settingsOf(name).with(settings)) {
+            requireOwnGovernor(own, tenant);
+            requirePresentKey(own, tenant);
+        }
         requireOwnAccounts(own, genesis);
         List<String> peers = chosen.stream()
                 .filter(founder -> !founder.equals(own))
@@ -69,11 +73,11 @@ record TenantAdmission(
     }
 
     /** The author of a template could otherwise keep this organisation's vote, or its part in a recovery, for itself. */
-    private void requireOwnGovernor(Member own) {
+    private void requireOwnGovernor(Member own, NodeSettings tenant) {
         Path card = host.file(MemberCard.FILE);
         try {
             Governor listed = own.governor();
-            boolean hasOtherAccount = host.governor()
+            boolean hasOtherAccount = tenant.governor()
                     .filter(account -> !account.equals(listed.account()))
                     .isPresent();
             boolean hasOtherKey = Files.exists(card)
@@ -84,6 +88,18 @@ record TenantAdmission(
             }
         } catch (IOException e) {
             throw new LedgerException(card + " cannot be read: " + e, e);
+        }
+    }
+
+    /** An account begins with the key from which its id follows. A change of keys on one ledger does not count on a new one. */
+    private static void requirePresentKey(Member own, NodeSettings tenant) {
+        AccountId listed = own.governor().account();
+        boolean signsForIt = !tenant.text(Setting.ACCOUNT_ID).isEmpty()
+                && tenant.read(Setting.ACCOUNT_ID, AccountId::fromHex).equals(listed);
+        if (signsForIt && !AccountCodec.idOf(tenant.account().publicKey()).equals(listed)) {
+            throw new LedgerException("the template gives the vote of " + own.name()
+                    + " to the key that this host has replaced; ask for one with the account that tallystick keys prints,"
+                    + " and add --set account-id=");
         }
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Genesis;
@@ -128,6 +129,23 @@ class NodeHostTest {
         assertThatThrownBy(() -> us.foundAlone("urk", new LedgerTemplate(template.model(), forged, List.of())))
                 .hasMessageContaining("another account or recovery key");
         assertThat(us.host.tenants()).isEmpty();
+    }
+
+    @Test
+    void aHostGivesNoNewLedgerToTheKeyThatItHasReplaced() throws IOException {
+        AccountId old = AccountCodec.idOf(MockSigner.numbered(67).publicKey());
+        LedgerTemplate.Member own = us.member("us");
+        Governor leaked = new Governor("us", old, own.governor().recoveryKey());
+        var stale = new LedgerTemplate(
+                template.model(), List.of(new LedgerTemplate.Member(own.validator(), leaked, List.of())), List.of());
+
+        try (TestHost changed = us.sibling(directory.resolve("changed"), Map.of(Setting.ACCOUNT_ID, old.toString()))
+                .start()) {
+            assertThatThrownBy(() -> changed.foundAlone("oss", stale)).hasMessageContaining("has replaced");
+
+            changed.host.found("oss", template, List.of("us"), Map.of("account-id", ""));
+            assertThat(changed.host.settings("oss").orElseThrow().governor()).contains(us.account());
+        }
     }
 
     @Test
