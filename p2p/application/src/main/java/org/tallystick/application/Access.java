@@ -1,8 +1,11 @@
 package org.tallystick.application;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.AccountId;
 
@@ -12,21 +15,29 @@ public final class Access {
     public static final Access ANYONE = anyone(1_200);
 
     private final BiPredicate<Kit, AccountId> rule;
+    private final Set<String> staffRoles;
 
     private final int perMinute;
     private final int perCaller;
     private final int atOnce;
     private final boolean takesTurns;
 
-    private Access(BiPredicate<Kit, AccountId> rule, int perMinute) {
-        this(rule, perMinute, 0, 0, /* takesTurns= */ false);
+    private Access(BiPredicate<Kit, AccountId> rule, Set<String> staffRoles, int perMinute) {
+        this(rule, staffRoles, perMinute, 0, 0, /* takesTurns= */ false);
     }
 
-    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller, int atOnce, boolean takesTurns) {
+    private Access(
+            BiPredicate<Kit, AccountId> rule,
+            Set<String> staffRoles,
+            int perMinute,
+            int perCaller,
+            int atOnce,
+            boolean takesTurns) {
         this.takesTurns = takesTurns;
         this.atOnce = atOnce;
         this.perCaller = perCaller;
         this.rule = rule;
+        this.staffRoles = staffRoles;
         this.perMinute = perMinute;
     }
 
@@ -40,7 +51,7 @@ public final class Access {
         if (perMinute < 10) {
             throw new IllegalArgumentException("a rate limit is at least 10 calls a minute, not " + perMinute);
         }
-        return new Access((kit, caller) -> false, perMinute);
+        return new Access((kit, caller) -> false, Set.of(), perMinute);
     }
 
     /** Enrolled keys that have one of some roles now, in the scope of this node's organisation. */
@@ -49,6 +60,7 @@ public final class Access {
         return new Access(
                 (kit, caller) -> any.stream().anyMatch(role -> kit.hasRole(caller, role))
                         && kit.personOf(caller).isPresent(),
+                Set.copyOf(any),
                 0);
     }
 
@@ -65,18 +77,20 @@ public final class Access {
                             !isStaff || kit.query(new IsConfirmed(kit.organisation(), caller)), "NotConfirmed");
                     return isStaff;
                 },
+                staff.staffRoles,
                 0);
     }
 
     /** The callers that a rule of the application accepts. It runs on the handler's thread, and may block. */
     public static Access of(Predicate<AccountId> rule) {
-        return new Access((kit, caller) -> rule.test(caller), 0);
+        return new Access((kit, caller) -> rule.test(caller), Set.of(), 0);
     }
 
     /** The callers of both. Those that a rule accepts do not count towards a rate limit. */
     public Access or(Access other) {
         return new Access(
                 rule.or(other.rule),
+                Stream.concat(staffRoles.stream(), other.staffRoles.stream()).collect(Collectors.toUnmodifiableSet()),
                 Math.max(perMinute, other.perMinute),
                 Math.max(perCaller, other.perCaller),
                 Math.max(atOnce, other.atOnce),
@@ -92,7 +106,7 @@ public final class Access {
         if (calls < 1) {
             throw new IllegalArgumentException("a key needs at least 1 call a minute, not " + calls);
         }
-        return new Access(rule, perMinute, calls, atOnce, takesTurns);
+        return new Access(rule, staffRoles, perMinute, calls, atOnce, takesTurns);
     }
 
     /**
@@ -105,7 +119,7 @@ public final class Access {
         if (calls < 2) {
             throw new IllegalArgumentException("callers need at least 2 places to share, not " + calls);
         }
-        return new Access(rule, perMinute, perCaller, calls, takesTurns);
+        return new Access(rule, staffRoles, perMinute, perCaller, calls, takesTurns);
     }
 
     /**
@@ -113,7 +127,12 @@ public final class Access {
      * of staff runs at a time, and one of other callers. Further calls wait in order of arrival.
      */
     public Access inTurns() {
-        return new Access(rule, perMinute, perCaller, atOnce, /* takesTurns= */ true);
+        return new Access(rule, staffRoles, perMinute, perCaller, atOnce, /* takesTurns= */ true);
+    }
+
+    /** The roles that its rules for staff name. A key is staff only while it has one that some operation names. */
+    public Set<String> staffRoles() {
+        return staffRoles;
     }
 
     /** Whether the handler runs {@linkplain #inTurns() in turns}. */

@@ -10,7 +10,7 @@ public interface Request {
 
     /**
      * The person behind the caller's key, if this organisation has enrolled it. That says nothing of present roles; {@link Access}
-     * does. The journal gets all writes of such a key, and each private dossier that its handlers read on their own thread.
+     * does. The journal gets the writes of such a key, and each private dossier that its handlers read on their own thread.
      */
     Optional<Staff> staff();
 }

@@ -25,6 +25,13 @@ class AccessTest {
     }
 
     @Test
+    void noRoleOfTheStaffIsLost() {
+        Access joined = Access.staff("auditor").or(known).or(Access.confirmedStaff("officer"));
+
+        assertThat(joined.atOnce(4).eachAtMost(7).inTurns().staffRoles()).containsOnly("auditor", "officer");
+    }
+
+    @Test
     void limitsThatCannotBeSharedAreRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> known.atOnce(1));
         assertThatIllegalArgumentException().isThrownBy(() -> known.eachAtMost(0));

@@ -62,6 +62,8 @@ final class Club extends Application {
 
     record LeaveRemark(@MaxBytes(40) String text, Optional<Blob> photo) implements Write<Hash> {}
 
+    record Knock() implements Write<Void> {}
+
     record TellName(String name) implements Write<Void> {}
 
     record FindFellows(String search) implements Read<List<Version<Fellow>>> {}
@@ -166,6 +168,7 @@ final class Club extends Application {
                             .withFile(photo))
                     .id();
         });
+        club.act(Knock.class, Access.ANYONE, (write, request) -> {});
         club.act(
                 TellName.class,
                 staff,

@@ -15,10 +15,15 @@ import org.tallystick.application.Club.ChangeIban;
 import org.tallystick.application.Club.DraftFellows;
 import org.tallystick.application.Club.Fellow;
 import org.tallystick.application.Club.FellowNumbered;
+import org.tallystick.application.Club.Knock;
+import org.tallystick.application.Club.LeaveRemark;
 import org.tallystick.application.Club.ProbeByReading;
 import org.tallystick.application.Club.ProbeByWriting;
+import org.tallystick.application.Club.RegisterVendor;
 import org.tallystick.application.KitOperations.EntryView;
 import org.tallystick.application.KitOperations.ListJournal;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Revoke;
 import org.tallystick.model.Hash;
 
 /** What one officer tries in order to stay out of sight. */
@@ -57,6 +62,34 @@ class InsiderTest {
         assertThat(bram.call(ListJournal.first(Optional.of(id))).entries())
                 .extracting(EntryView::operation)
                 .startsWith("ProbeByWriting", "ProbeByReading");
+    }
+
+    private ApplicationClient dismissed(String name) {
+        ApplicationClient officer = fixture.staff(0, name, "officer");
+        fixture.decide(List.of(new Revoke(new Holder("officer", officer.account(), "club"))));
+        return officer;
+    }
+
+    @Test
+    void aDismissedOfficerTakesNoValueFromAnothersDraft() {
+        fixture.stranger(0).call(new RegisterVendor("Bakery"));
+        ApplicationClient carla = dismissed("carla");
+
+        assertRefused("AlreadyInUse", () -> carla.call(new RegisterVendor("Bakery")));
+        anna.call(new RegisterVendor("Bakery"));
+    }
+
+    @Test
+    void aDismissedOfficerCausesNoTransactionThatAStrangerCannot() {
+        ApplicationClient dirk = dismissed("dirk");
+
+        dirk.call(new Knock());
+        dirk.call(new LeaveRemark("Goodbye", Optional.empty()));
+
+        assertThat(bram.call(ListJournal.first(Optional.empty())).entries())
+                .extracting(EntryView::operation)
+                .contains("LeaveRemark")
+                .doesNotContain("Knock");
     }
 
     @Test

@@ -64,7 +64,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
-        this.dispatcher = new OperationDispatcher(kit, blueprint::isRegular, workers);
+        this.dispatcher = new OperationDispatcher(kit, blueprint::hasStaffRole, blueprint::isRegular, workers);
         this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
         this.documentLane = new CallerLanes(workers, WORKERS_FOR_DOCUMENTS);
     }

@@ -46,6 +46,7 @@ final class Blueprint implements Application.Definition {
     private final Map<String, Registered> operations = new TreeMap<>();
     private final Map<String, URL> files = new TreeMap<>(Pages.ofKit());
     private final Map<String, Function<String, Optional<Document>>> publications = new TreeMap<>();
+    private final Set<String> staffRoles = new TreeSet<>();
     private final Set<String> oversightRoles = new TreeSet<>();
     private final Set<String> orderRoles = new TreeSet<>();
     private final List<Repeated> tasks = new ArrayList<>();
@@ -87,6 +88,7 @@ final class Blueprint implements Application.Definition {
         if (operations.putIfAbsent(operation.name(), operation) != null) {
             throw new IllegalArgumentException("there is an operation with the name " + operation.name() + " already");
         }
+        staffRoles.addAll(access.staffRoles());
     }
 
     @Override
@@ -136,6 +138,11 @@ final class Blueprint implements Application.Definition {
     public void keepRoomFor(Access callers) {
         requireOpen();
         regulars.add(callers);
+    }
+
+    /** Whether a key has a role of the staff now. May block. */
+    boolean hasStaffRole(AccountId caller) {
+        return staffRoles.stream().anyMatch(role -> kit.hasRole(caller, role));
     }
 
     boolean isRegular(AccountId caller) {

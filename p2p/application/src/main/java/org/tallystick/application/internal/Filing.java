@@ -34,7 +34,7 @@ import org.tallystick.model.Hash;
 final class Filing {
     private static final int VERSIONS_PER_TRANSACTION = 16;
 
-    /** For whom something is filed: staff under their entered request, another caller, or the service itself. */
+    /** For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered. */
     record Filer(Transactions transactions, Optional<IntentId> entered, boolean isOutsider) {}
 
     /** An edit that has been checked against its kind and its dossier. */
@@ -144,7 +144,7 @@ final class Filing {
     /** Refuses a value that another dossier has. Staff may take it from a draft; the calls that discard these are returned. */
     private List<Call<?>> displacedDrafts(Filer filer, List<Checked> checked, Map<String, String> uniqueTerms) {
         Set<Hash> edited = checked.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
-        boolean isStaff = filer.entered().isPresent();
+        boolean isStaff = filer.entered().isPresent() && !filer.isOutsider();
         Set<Call<?>> discards = new LinkedHashSet<>();
         for (TermRow row : store.searchable().rows(List.copyOf(uniqueTerms.keySet()))) {
             Optional<VersionStatus> other = edited.contains(row.dossier())

@@ -43,15 +43,20 @@ import org.tallystick.model.LedgerException;
 
 /** Takes a request through its checks to its handler, and into the journal. Safe for use by several threads; blocks. */
 final class OperationDispatcher {
-    /** The caller, and the person behind its key if there is one. The name is read only when a handler asks. */
-    private record Caller(RunningKit kit, AccountId caller, List<String> origin, Optional<Hash> person)
+    /**
+     * The caller, and the person behind its key if there is one. The name is read only when a handler asks. An enrolment cannot be
+     * withdrawn, so it only puts a key into the journal.
+     *
+     * @param isStaff whether an enrolled key has a role now; all that staff get beyond guests rests on this
+     */
+    private record Caller(RunningKit kit, AccountId caller, List<String> origin, Optional<Hash> person, boolean isStaff)
             implements Request {
         @Override
         public Optional<Staff> staff() {
             return person.map(known -> kit.staff(kit.organisation(), known));
         }
 
-        boolean isStaff() {
+        boolean isEnrolled() {
             return person.isPresent();
         }
     }
@@ -74,6 +79,7 @@ final class OperationDispatcher {
     private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
     private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
     private final AdmittedSeats admitted;
+    private final Predicate<AccountId> hasStaffRole;
     private final Predicate<AccountId> regulars;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
@@ -84,8 +90,10 @@ final class OperationDispatcher {
     private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
     private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
 
-    OperationDispatcher(RunningKit kit, Predicate<AccountId> regulars, Executor workers) {
+    OperationDispatcher(
+            RunningKit kit, Predicate<AccountId> hasStaffRole, Predicate<AccountId> regulars, Executor workers) {
         this.kit = kit;
+        this.hasStaffRole = hasStaffRole;
         this.regulars = regulars;
         this.admitted = new AdmittedSeats(WORKERS_FOR_ADMITTED, workers);
         this.readings = new ReadingJournal(kit.link());
@@ -102,7 +110,9 @@ final class OperationDispatcher {
     CompletableFuture<Bytes> answer(Registered operation, SignedInCaller from, Bytes json) {
         return whileInStep(operation, () -> {
             AccountId account = from.account();
-            Caller caller = new Caller(kit, account, from.origin(), kit.personOf(account));
+            Optional<Hash> person = kit.personOf(account);
+            Caller caller =
+                    new Caller(kit, account, from.origin(), person, person.isPresent() && hasStaffRole.test(account));
             Supplier<CompletableFuture<Bytes>> work = () -> inPlace(operation, caller, json);
             if (caller.isStaff()) {
                 return persons.serve(caller.person().orElseThrow(), work);
@@ -153,16 +163,18 @@ final class OperationDispatcher {
                     caller,
                     seen,
                     () -> inTurn(operation, caller, () -> run(operation, asked, caller, seen)));
-            if (caller.isStaff()) {
+            if (caller.isEnrolled()) {
                 readings.enter(caller.caller(), operation.name(), seen);
             }
             return answer;
         });
     }
 
-    private void admit(Registered operation, Caller caller) {
+    /** Returns whether a rule accepts the caller, who is otherwise admitted as anyone. */
+    private boolean admit(Registered operation, Caller caller) {
         Access access = operation.access();
-        if (!guarded(operation, caller, () -> access.accepts(kit, caller.caller()))) {
+        boolean isKnown = guarded(operation, caller, () -> access.accepts(kit, caller.caller()));
+        if (!isKnown) {
             Operation.require(access.perMinute() > 0, "NotAllowed");
             limits.computeIfAbsent(operation.name(), name -> new RateLimit(access.perMinute()))
                     .admit(caller.caller(), caller.origin(), kit.now());
@@ -171,6 +183,7 @@ final class OperationDispatcher {
                     .computeIfAbsent(operation.name(), name -> new RateLimit(MAX_OF_KNOWN, access.perCaller()))
                     .admit(caller.caller(), caller.origin(), kit.now());
         }
+        return isKnown;
     }
 
     /** A repetition is answered before the access rule is asked: the first arrival may have ended the caller's right. */
@@ -182,8 +195,8 @@ final class OperationDispatcher {
         if (earlier.isEmpty()) {
             IntentCheck.requireInTime(intent.validUntil(), kit.now());
             requireUnused(id, intent);
-            admit(operation, caller);
         }
+        boolean isKnown = earlier.isEmpty() && admit(operation, caller);
         Signed<Intent> signed = intents.require(
                 kit.ledger().chainId(),
                 caller.caller(),
@@ -195,7 +208,9 @@ final class OperationDispatcher {
         }
         Object asked = parse(operation.type(), write.body(), caller);
         return recent.once(
-                id, intent, () -> guarded(operation, caller, () -> carryOut(operation, asked, caller, signed)));
+                id,
+                intent,
+                () -> guarded(operation, caller, () -> carryOut(operation, asked, caller, signed, isKnown)));
     }
 
     /** Both marks are looked for, since a key can become staff between two arrivals. */
@@ -215,8 +230,11 @@ final class OperationDispatcher {
                 kit.secret("kit request " + TypedJson.write(intent)));
     }
 
-    /** A write of staff is entered even if it sends nothing else. That of another caller needs a mark only beside an effect. */
-    private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed) {
+    /**
+     * A write of staff, or of an enrolled key that a rule accepts, is entered even if it sends nothing else. That of another caller needs
+     * a mark only beside an effect.
+     */
+    private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed, boolean isKnown) {
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
         List<Hash> named = new ArrayList<>();
@@ -226,7 +244,7 @@ final class OperationDispatcher {
             return new EnterWrite(signed, List.copyOf(named));
         };
         Transactions transactions = new Transactions(
-                kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
+                kit.link(), Optional.of(caller.isEnrolled() ? entry : () -> markOf(id, signed.statement())));
         Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
         Request request = new SignedRequest(kit, caller, filer);
         Bytes answer = enteringRefusal(
@@ -235,8 +253,10 @@ final class OperationDispatcher {
                         seen,
                         () -> inTurn(operation, caller, () -> run(operation, asked, request, seen)))
                 .join();
-        if (caller.isStaff()) {
-            transactions.send(List.of());
+        if (caller.isEnrolled()) {
+            if (caller.isStaff() || isKnown) {
+                transactions.send(List.of());
+            }
             named.forEach(seen::remove);
             readings.enter(caller.caller(), operation.name(), seen);
         }
@@ -248,7 +268,7 @@ final class OperationDispatcher {
         try {
             return handler.get();
         } catch (RuntimeException e) {
-            if (caller.isStaff() && !(e instanceof LedgerBusyException)) {
+            if (caller.isEnrolled() && !(e instanceof LedgerBusyException)) {
                 readings.enter(caller.caller(), operation.name(), seen);
             }
             throw e;

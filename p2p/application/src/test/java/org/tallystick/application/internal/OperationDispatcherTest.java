@@ -32,6 +32,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.internal.Blueprint.Registered;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
@@ -52,6 +53,7 @@ class OperationDispatcherTest {
     private static final Access ALL = Access.of(caller -> true);
     private static final PrivateKey KEY = PrivateKey.fromSeed(Hash.ZERO.toArray());
     private static final AccountId GUEST = AccountCodec.idOf(KEY.publicKey());
+    private static final AccountId FORMER_OFFICER = shop(99);
     private static final Genesis GENESIS = Genesis.builder("test", "bft", Instant.EPOCH)
             .validator(new Validator(
                     "town", PrivateKey.generate(new SecureRandom()).publicKey(), new NodeId(KEY.publicKey())))
@@ -77,7 +79,8 @@ class OperationDispatcherTest {
     private final Queue<Runnable> workers = new ArrayDeque<>();
     private final List<String> served = new ArrayList<>();
     private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
-    private final OperationDispatcher dispatcher = new OperationDispatcher(kit(), caller -> false, workers::add);
+    private final OperationDispatcher dispatcher =
+            new OperationDispatcher(kit(), caller -> false, caller -> false, workers::add);
 
     private static <T> T stub(Class<T> type, Map<String, Function<Object[], Object>> methods) {
         return type.cast(Proxy.newProxyInstance(
@@ -86,16 +89,20 @@ class OperationDispatcherTest {
                 (self, method, given) -> methods.get(method.getName()).apply(given)));
     }
 
-    /** All accounts but the guest are admitted, none is staff, and no write has reached the ledger. */
+    /** All accounts but the guest and the former officer are admitted, none is staff, and no write has reached the ledger. */
     private RunningKit kit() {
         LedgerState state = stub(
                 LedgerState.class,
                 Map.of(
                         "keys", given -> CompletableFuture.completedFuture(Optional.empty()),
                         "queryHere",
-                                given -> Optional.of("town")
-                                        .filter(town -> given[0] instanceof OrganisationOf asked
-                                                && !asked.account().equals(GUEST))));
+                                given -> given[0] instanceof PersonOf key
+                                                && key.account().equals(FORMER_OFFICER)
+                                        ? Optional.of(Hash.ZERO)
+                                        : Optional.of("town")
+                                                .filter(town -> given[0] instanceof OrganisationOf asked
+                                                        && !List.of(GUEST, FORMER_OFFICER)
+                                                                .contains(asked.account()))));
         ServiceLink link = new ServiceLink(
                 "town", stub(NodeApplication.Values.class, Map.of("signer", given -> KEY, "text", given -> "")));
         link.start(stub(
@@ -259,6 +266,14 @@ class OperationDispatcherTest {
         });
 
         assertThat(served).containsExactly("all shops");
+    }
+
+    @Test
+    void anEnrolledKeyWithoutARoleHasOnlyTheSeatsOfGuests() {
+        holding(
+                Collections.nCopies(SEATS_OF_AN_ADDRESS, FORMER_OFFICER),
+                () -> assertThatThrownBy(() -> browse(FORMER_OFFICER, "one more"))
+                        .isInstanceOf(LedgerBusyException.class));
     }
 
     @Test
