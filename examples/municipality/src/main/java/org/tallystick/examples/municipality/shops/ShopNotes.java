@@ -6,6 +6,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
 import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
@@ -37,6 +38,11 @@ record ShopNotes(Town town) {
         }
         for (Dismiss call : order.calls(Dismiss.class)) {
             notes.add(inScheme("shops.dismisses", call.shop(), call.scheme()));
+        }
+        if (order.adoptions(Business.class).isEmpty()) { // the note of a succession covers its removal
+            for (RemoveAccount call : order.calls(RemoveAccount.class)) {
+                notes.add(Note.of("shops.removes", "name", ShopRegister.nameOf(town, call.account())));
+            }
         }
         for (Reinstate call : order.calls(Reinstate.class)) {
             notes.add(Note.warning("shops.reinstates", "name", ShopRegister.nameOf(town, call.shop())));

@@ -70,7 +70,7 @@ public final class ShopOperations {
     public record AdmitShop(AccountId shop, @MaxItems(20) List<Scheme> schemes, Optional<AccountId> replaces)
             implements Operation.Write<Draft> {}
 
-    /** Prepares the end of a shop's admission to one scheme. It is still paid what it has earned. */
+    /** Prepares the end of a shop's admission to one scheme. It is still paid what it has earned. A suspended shop also loses its account. */
     public record DismissShop(AccountId shop, Scheme scheme) implements Operation.Write<Draft> {}
 
     /** Stops a shop's sales, refunds and payouts in all schemes, at once. */

@@ -97,26 +97,45 @@ final class ShopOrders {
         AccountId lost = new AccountId(old.id());
         Version<Business> retired = request.draft(old.revise(old.value().succeededBy(successor)));
         String organisation = town.id().name();
-        boolean isOurs =
-                town.kit().query(new MembersContract.OrganisationOf(lost)).equals(Optional.of(organisation));
         Step change = admission.and(town.dossiers().adoption(retired));
         List<Step> steps = new ArrayList<>();
-        steps.add(isOurs ? change.and(new MembersContract.RemoveAccount(organisation, lost)) : change);
+        steps.add(isOurs(lost) ? change.and(new MembersContract.RemoveAccount(organisation, lost)) : change);
         schemesOf(lost)
                 .forEach(view ->
                         steps.add(Step.of(town.dossiers().whileCurrent(retired), new Dismiss(view.scheme(), lost))));
         return steps;
     }
 
+    private boolean isOurs(AccountId shop) {
+        return organisationOf(shop).equals(Optional.of(town.id().name()));
+    }
+
+    private Optional<String> organisationOf(AccountId shop) {
+        return town.kit().query(new MembersContract.OrganisationOf(shop));
+    }
+
+    /** A suspended shop also loses its account, with which it could still use up the town's quota. */
     Draft dismiss(DismissShop wish, WriteRequest request) {
         Scheme scheme = town.schemes().get(wish.scheme()).scheme();
         Operation.require(town.kit().query(new AdmissionOf(scheme, wish.shop())).admitted(), "NothingToDo");
-        return request.prepare(dismissing, Step.of(new Dismiss(scheme, wish.shop())));
+        List<Step> steps = new ArrayList<>(List.of(Step.of(new Dismiss(scheme, wish.shop()))));
+        if (ShopRegister.isSuspended(town, wish.shop()) && isOurs(wish.shop())) {
+            steps.add(Step.of(new MembersContract.RemoveAccount(town.id().name(), wish.shop())));
+        }
+        return request.prepare(dismissing, steps);
     }
 
+    /** Gives a removed account back, unless the shop has a successor by then. */
     Draft reinstate(ReinstateShop wish, WriteRequest request) {
         Operation.require(ShopRegister.isSuspended(town, wish.shop()), "NothingToDo");
-        return request.prepare(reinstating, Step.of(new Reinstate(town.id(), wish.shop())));
+        List<Step> steps = new ArrayList<>(List.of(Step.of(new Reinstate(town.id(), wish.shop()))));
+        Optional<Version<Business>> shop = town.shopInBusiness(wish.shop());
+        if (shop.isPresent() && organisationOf(wish.shop()).isEmpty()) {
+            steps.add(Step.of(
+                    town.dossiers().whileCurrent(shop.get()),
+                    new MembersContract.AdmitAccount(town.id().name(), wish.shop())));
+        }
+        return request.prepare(reinstating, steps);
     }
 
     /** With another trade the shop sells another product, and leaves the schemes that are not open to it. */

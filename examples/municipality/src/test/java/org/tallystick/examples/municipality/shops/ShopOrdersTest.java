@@ -49,6 +49,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -124,6 +125,20 @@ class ShopOrdersTest {
         assertThat(town.notes(town.carryOut(new DismissShop(shop, scheme))))
                 .containsExactly(Note.of("shops.dismisses", "name", "De Tol", "title", "Kindpakket"));
         assertThat(places(scheme)).isEmpty();
+    }
+
+    @Test
+    void aSuspendedShopThatIsDismissedSendsNothingUntilItIsReinstated() {
+        Scheme toys = toysOnly();
+        town.officer(new SuspendShop(shop));
+
+        Draft dismissal = town.carryOut(new DismissShop(shop, scheme));
+        assertThat(catchThrowable(() -> town.send(shop, new Join(toys)))).hasMessageContaining("NotAdmitted");
+        assertThat(town.query(new OrganisationOf(shop))).isEmpty();
+        assertThat(town.notes(dismissal)).contains(Note.of("shops.removes", "name", "De Tol"));
+
+        town.carryOut(new ReinstateShop(shop));
+        town.send(shop, new Join(toys));
     }
 
     @Test

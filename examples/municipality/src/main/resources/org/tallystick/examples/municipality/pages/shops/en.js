@@ -123,6 +123,7 @@ export default {
   'note.shops.new': '{name} is a new shop, with the chamber of commerce number {number}.',
   'note.shops.admits': '{name} may sell in {title}.',
   'note.shops.dismisses': '{name} may no longer sell in {title}. It is still paid what it has earned.',
+  'note.shops.removes': '{name} can send nothing to the ledger until its suspension is ended.',
   'note.shops.reinstates': '{name} was suspended. It can sell again, and is paid what was held.',
   'note.shops.changes': 'The details of {name} change.',
   'note.shops.otherIban':

@@ -126,6 +126,7 @@ export default {
   'note.shops.new': '{name} is een nieuwe winkel, met KvK-nummer {number}.',
   'note.shops.admits': '{name} mag verkopen in {title}.',
   'note.shops.dismisses': '{name} mag niet meer verkopen in {title}. Wat verdiend is, wordt nog betaald.',
+  'note.shops.removes': '{name} kan niets naar het grootboek sturen tot de schorsing is opgeheven.',
   'note.shops.reinstates': '{name} was geschorst. De winkel kan weer verkopen en krijgt het vastgehouden geld.',
   'note.shops.changes': 'De gegevens van {name} veranderen.',
   'note.shops.otherIban':
