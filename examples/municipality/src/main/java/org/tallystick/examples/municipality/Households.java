@@ -14,6 +14,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
@@ -102,9 +103,17 @@ public final class Households {
                                 .findFirst()));
     }
 
-    /** The active card that a key of a phone is. Reads no dossier. */
+    /** The active card of this town that a key of a phone is. Reads no dossier. */
     public Optional<Card> phoneCard(AccountId key) {
-        return kit.query(new CardOf(key)).filter(card -> card.isActive() && card.medium() == Medium.PHONE);
+        return kit.query(new CardOf(key))
+                .filter(card -> card.isActive() && card.medium() == Medium.PHONE && isOwn(card.right()));
+    }
+
+    /** Other towns issue rights in the same contract, and this town cannot end their cards. */
+    private boolean isOwn(AccountId right) {
+        return kit.query(new RightOf(right))
+                .filter(found -> found.scheme().town().name().equals(kit.responsible()))
+                .isPresent();
     }
 
     /** The number of the order to erase a household, while that can still be called off. */

@@ -178,6 +178,11 @@ public final class BenchTown {
         return ledger.race();
     }
 
+    /** For what other organisations do. */
+    public BenchLedger ledger() {
+        return ledger;
+    }
+
     /** Asks a contract. */
     public <R> R query(Query<R> query) {
         return ledger.query(query);
