@@ -333,7 +333,7 @@ class PageIT extends InBrowser {
                         LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
                                 .verify(receipt)))
                 .isPresent();
-        see(as(FOUNDATION), "Erasure order 1 was given by a majority");
+        see(as(FOUNDATION), "Erasure order 1 was given by a decision");
     }
 
     @Test

@@ -260,8 +260,8 @@ public abstract class AttachmentRecords extends RecordContract {
         @Label(in = "en", value = "the end of the retention term")
         @Label(in = "nl", value = "het einde van de bewaartermijn")
         RETENTION,
-        @Label(in = "en", value = "a majority of the governors")
-        @Label(in = "nl", value = "een meerderheid van de bestuurders")
+        @Label(in = "en", value = "a decision of the governors")
+        @Label(in = "nl", value = "een besluit van de bestuurders")
         MAJORITY
     }
 

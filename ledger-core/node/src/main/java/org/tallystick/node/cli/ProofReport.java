@@ -123,7 +123,7 @@ final class ProofReport {
         String by = switch (order.cause()) {
             case ORGANISATION -> "by the responsible organisation";
             case RETENTION -> "because the time to keep it was over";
-            case MAJORITY -> "by a majority of the governors";
+            case MAJORITY -> "by a decision of the governors";
         };
         lines.add("- Erasure order " + order.number() + " was given on " + order.at() + " " + by + ", for:");
         order.commitments().forEach(commitment -> lines.add("    " + commitment));
