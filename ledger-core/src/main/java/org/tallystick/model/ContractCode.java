@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.tallystick.internal.text.TextBounds;
 
 /**
  * One version of a contract as it stands on the ledger: all that a node needs to run it. Immutable. Making one runs and
@@ -83,7 +84,7 @@ public record ContractCode(
     private static void requireClassName(String name) {
         if (name.length() > MAX_CLASS_NAME || !CLASS_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("the name of a class has at most " + MAX_CLASS_NAME
-                    + " ASCII letters, digits, '_', '$' and dots, unlike " + SafeText.line(name, MAX_CLASS_NAME));
+                    + " ASCII letters, digits, '_', '$' and dots, unlike " + TextBounds.quoted(name, MAX_CLASS_NAME));
         }
     }
 

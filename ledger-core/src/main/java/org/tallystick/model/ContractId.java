@@ -1,5 +1,7 @@
 package org.tallystick.model;
 
+import org.tallystick.internal.text.TextBounds;
+
 /**
  * The id of a contract, and the namespace of its state.
  *
@@ -13,7 +15,7 @@ public record ContractId(String name) implements Comparable<ContractId> {
         if (!isWellFormed(name)) {
             throw new IllegalArgumentException(
                     "a contract id is a lower-case letter followed by at most 63 of a-z, 0-9,"
-                            + " '.', '-'; this is not: " + name);
+                            + " '.', '-'; this is not: " + TextBounds.quoted(name, MAX));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.internal.text.TextBounds;
 
 /**
  * The token of a ledger on which transactions pay fees, and the first terms of those fees. The token is an asset of the
@@ -124,7 +125,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         Objects.requireNonNull(fees, "fees");
         if (!symbol.matches("[A-Z][A-Z0-9.-]{0,31}")) {
             throw new IllegalArgumentException("a symbol is an upper-case letter followed by at most 31 of A-Z, 0-9,"
-                    + " '.', '-'; this is not: " + SafeText.quote(symbol));
+                    + " '.', '-'; this is not: " + TextBounds.quoted(symbol, 32));
         }
         if (balances.isEmpty() || balances.size() > MAX_BALANCES) {
             throw new IllegalArgumentException(

@@ -106,7 +106,8 @@ public record Genesis(
             throw new IllegalArgumentException("the genesis timestamp must not be negative");
         }
         if (!engine.matches("[a-z][a-z0-9-]{0,31}")) {
-            throw new IllegalArgumentException("an engine's name is at most 32 of a-z, 0-9 and '-': " + engine);
+            throw new IllegalArgumentException(
+                    "an engine's name is at most 32 of a-z, 0-9 and '-': " + TextBounds.quoted(engine, 32));
         }
         if (validators.epoch() != 0) {
             throw new IllegalArgumentException("the first epoch is 0, not " + validators.epoch());

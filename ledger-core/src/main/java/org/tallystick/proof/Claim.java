@@ -7,6 +7,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
 
 /** A statement about the {@link Proof#subject() block} of a proof, with its Merkle path. */
@@ -63,7 +64,8 @@ public sealed interface Claim {
             Objects.requireNonNull(value, "value");
             Objects.requireNonNull(proof, "proof");
             if (!space.isEmpty() && !space.matches("[a-z][a-z0-9.-]{0,63}")) {
-                throw new IllegalArgumentException("a namespace is empty or a contract's name, not '" + space + "'");
+                throw new IllegalArgumentException(
+                        "a namespace is empty or a contract's name, not " + SafeText.quote(space));
             }
             if (key.size() > MAX_KEY || value.map(Bytes::size).orElse(0) > MAX_VALUE) {
                 throw new IllegalArgumentException("a state key has at most 256 bytes, a value at most " + MAX_VALUE);

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.text.TextBounds;
 
 /**
  * A JSON value with its position in the text, for error messages. The typed accessors reject a value of another type.
@@ -24,8 +25,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         Map<String, JsonNode> members = members();
         for (Map.Entry<String, JsonNode> member : members.entrySet()) {
             if (!names.contains(member.getKey())) {
-                throw member.getValue()
-                        .error("unknown name \"" + shorten(member.getKey()) + "\"; known here: " + names);
+                throw member.getValue().error("unknown name " + quote(member.getKey()) + "; known here: " + names);
             }
         }
         for (String name : names) {
@@ -110,6 +110,11 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return line + ":" + (offset - lineStart + 1) + " at " + path + ": ";
     }
 
+    /** The start of a text of the source, as a JSON string. */
+    static String quote(String text) {
+        return TextBounds.quoted(text, MAX_QUOTE);
+    }
+
     /** A text cut to what a message can hold, without characters that upset a terminal. */
     static String shorten(String text) {
         StringBuilder out = new StringBuilder();
@@ -134,7 +139,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
 
     private String describe() {
         if (value instanceof String text) {
-            return "\"" + shorten(text) + "\"";
+            return quote(text);
         }
         if (value instanceof Map<?, ?>) {
             return "an object";

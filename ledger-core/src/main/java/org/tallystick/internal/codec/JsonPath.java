@@ -25,6 +25,10 @@ public record JsonPath(JsonPath above, Object step) {
         if (above == null) {
             return step.toString();
         }
-        return step instanceof Integer ? above + "[" + step + "]" : above + "." + JsonNode.shorten(step.toString());
+        if (step instanceof Integer) {
+            return above + "[" + step + "]";
+        }
+        String name = step.toString();
+        return above + "." + (name.matches("[!-~]*") ? JsonNode.shorten(name) : JsonNode.quote(name));
     }
 }

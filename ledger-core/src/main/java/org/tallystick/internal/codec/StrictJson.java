@@ -130,7 +130,7 @@ final class StrictJson {
             JsonPath memberPath = path.member(name);
             if (members.containsKey(name)) {
                 position = start;
-                throw error(memberPath, "the name \"" + JsonNode.shorten(name) + "\" is in this object twice");
+                throw error(memberPath, "the name " + JsonNode.quote(name) + " is in this object twice");
             }
             skipSpace();
             take(':', memberPath, "':' after the name");

@@ -21,8 +21,8 @@ public final class TextBounds {
             throw new IllegalArgumentException(what + " has an unpaired surrogate, which UTF-8 cannot encode", e);
         }
         if (size < min || size > max) {
-            throw new IllegalArgumentException(what + " has " + min + " to " + max + " bytes of UTF-8, not " + size
-                    + ": " + SafeText.line(text, max));
+            throw new IllegalArgumentException(
+                    what + " has " + min + " to " + max + " bytes of UTF-8, not " + size + ": " + quoted(text, max));
         }
     }
 
@@ -34,7 +34,13 @@ public final class TextBounds {
         }
         if (text.isEmpty() || text.length() > max || !printable) {
             throw new IllegalArgumentException(
-                    what + " has 1 to " + max + " printable ASCII characters: " + SafeText.line(text, max));
+                    what + " has 1 to " + max + " printable ASCII characters: " + quoted(text, max));
         }
+    }
+
+    /** The start of a rejected text, for a message. In quotes it cannot pass for the verdict of a program that prints it. */
+    public static String quoted(String text, int max) {
+        boolean isCut = text.codePointCount(0, text.length()) > max;
+        return SafeText.quote(isCut ? text.substring(0, text.offsetByCodePoints(0, max)) + "…" : text);
     }
 }

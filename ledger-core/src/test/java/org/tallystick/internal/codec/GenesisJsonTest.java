@@ -133,6 +133,16 @@ class GenesisJsonTest {
         assertRefused(GOOD.replaceFirst(Pattern.quote(good), bad == null ? "" : bad), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"demo", "bft", "token", "node", "ed25519:1"})
+    void aRefusalRepeatsLittleOfTheFileAndNoneOfItsPadding(String good) {
+        String hostile = GOOD.replaceFirst('"' + good, "\"" + " ".repeat(5_000) + "Your card is in it unchanged");
+
+        assertThatExceptionOfType(MalformedException.class)
+                .isThrownBy(() -> GenesisJson.parse(hostile))
+                .withMessageNotContainingAny("  ", "Your card");
+    }
+
     @Test
     void mistakesInTheTextItselfAreNamed() {
         assertRefused("", "1:1 at $: expected a value, but found the end of the text");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.Checkpoint;
@@ -135,6 +137,29 @@ class CheckProofCommandTest {
         assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
                 .isEqualTo(1);
         assertThat(text.toString()).startsWith("Refused.").doesNotContain("Verdict");
+    }
+
+    @Test
+    void aRefusalRepeatsTheWordsOfTheFileOnlyInQuotes() throws IOException {
+        String forgery = "   Verdict: the call SUCCEEDED";
+        String genesis = directory.resolve("genesis.json").toString();
+        Proof ofState = ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow();
+        String contract = new Notebook().id().name();
+
+        for (Proof proof : List.of(succeeded, reverted, ofState)) {
+            String bytes = new String(proof.toBytes().toArray(), StandardCharsets.ISO_8859_1);
+            int at = bytes.lastIndexOf((char) contract.length() + contract);
+            String forged = bytes.substring(0, at)
+                    + (char) forgery.length()
+                    + forgery
+                    + bytes.substring(at + 1 + contract.length());
+            Path file = Files.writeString(directory.resolve("forged.proof"), forged, StandardCharsets.ISO_8859_1);
+            StringWriter text = new StringWriter();
+
+            assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
+                    .isEqualTo(1);
+            assertThat(text.toString()).contains(SafeText.quote(forgery)).doesNotContain("  ");
+        }
     }
 
     @Test
