@@ -18,6 +18,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
 import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.schema.RecordValue;
 
 /**
  * A genesis in a few lines that founders can compare by telephone. Hosts with different chain ids never meet, and cannot tell each
@@ -64,7 +65,9 @@ final class GenesisParts {
     static Reply reply(Genesis genesis, List<LedgerTemplate.Role> roles) throws MalformedException {
         Map<String, String> parts = of(genesis);
         StringBuilder text = new StringBuilder();
-        parts.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-11s %s\n", name, value)));
+        Map<String, String> shown = new LinkedHashMap<>(parts);
+        shown.put("name", RecordValue.show(genesis.network())); // its author may have put any text there
+        shown.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-11s %s\n", name, value)));
         text.append(GenesisPrivileges.of(genesis));
         roles.forEach(role -> text.append(GenesisPrivileges.of(role)));
         text.append("Compare the id with the other founders; if it differs, compare the lines above:\n");

@@ -111,6 +111,17 @@ class HiddenAuthorityTest extends Terminal {
     }
 
     @Test
+    void theNameOfALedgerAddsNoLineToItsParts() throws MalformedException {
+        Genesis genesis = NodeSettings.founding("pair\nfounders    a, breda", List.of())
+                .validator(AUTHOR)
+                .build();
+
+        assertThat(GenesisParts.reply(genesis).text().lines())
+                .filteredOn(line -> line.startsWith("founders"))
+                .containsExactly("founders    author");
+    }
+
+    @Test
     void foundersSeeTheRolesForWhichTheirHostsWouldVote() throws MalformedException {
         ok("a", "template towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
         String template = directory.resolve("towns.json").toString();
