@@ -11,8 +11,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,7 +188,7 @@ final class ControlSocket {
         long began = System.nanoTime();
         while (true) {
             try {
-                return awaitGreeting(SocketChannel.open(address(settings)));
+                return awaitGreeting(address(settings), GREETING_TIMEOUT);
             } catch (IOException e) {
                 if (System.nanoTime() - began >= patience.toNanos()) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
@@ -198,23 +199,30 @@ final class ControlSocket {
         }
     }
 
-    private static SocketChannel awaitGreeting(SocketChannel node) throws IOException {
+    /** The time covers connecting too. That blocks once earlier commands have filled the queue of a frozen node. */
+    static SocketChannel awaitGreeting(UnixDomainSocketAddress address, Duration timeout)
+            throws IOException, InterruptedException {
+        SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX);
+        FutureTask<Boolean> greeting =
+                new FutureTask<>(() -> node.connect(address) && node.read(ByteBuffer.allocate(1)) > 0);
+        Thread thread = new Thread(greeting, "tallystick-connect");
+        thread.setDaemon(true);
+        boolean isGreeted = false;
         try {
-            try (Selector selector = Selector.open()) {
-                node.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-                if (selector.select(GREETING_TIMEOUT.toMillis()) == 0) {
-                    throw Exit.NOT_READY.because(
-                            "the node is frozen, or busy with too many other commands; nothing was sent");
-                }
-            }
-            node.configureBlocking(true);
-            if (node.read(ByteBuffer.allocate(1)) < 0) {
+            thread.start();
+            isGreeted = greeting.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (!isGreeted) {
                 throw new EOFException("the node has stopped");
             }
             return node;
-        } catch (IOException | RuntimeException e) {
-            node.close();
-            throw e;
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw Exit.NOT_READY.because("the node is frozen, or busy with too many other commands; nothing was sent");
+        } finally {
+            if (!isGreeted) {
+                node.close(); // which ends the thread
+            }
         }
     }
 
