@@ -23,6 +23,12 @@ done
 # With less inlining the optimising compiler is through much sooner. benchmarks/bench.sh reads this line.
 compiler='-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0'
 
+# Java does not start with two collectors, and in a container the commands have the environment of the node.
+case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+*-XX:+Use*GC*) collector='' ;;
+*) collector=-XX:+UseSerialGC ;;
+esac
+
 if [ "$subcommand" = run ]; then
     # A node recovers from a full heap by itself. Platforms set these in JAVA_TOOL_OPTIONS.
     tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
@@ -30,9 +36,9 @@ if [ "$subcommand" = run ]; then
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
     # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the processor time.
-    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 else
-    tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+    tuning="-XX:TieredStopAtLevel=1 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 fi
 
 # To keep its counters Java changes to a directory in /tmp, and stays there if it may not read the one that it came from,

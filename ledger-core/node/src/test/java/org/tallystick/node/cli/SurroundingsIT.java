@@ -70,6 +70,7 @@ class SurroundingsIT extends Terminal {
 
         argumentsAreSignedAsTypedOrNotAtAll();
         lostOutputHasItsOwnCode();
+        commandsTakeTheCollectorThatWasChosenForTheNode();
         theNodeNeverTakesItsOwnStreamsForTheCallers();
         aHugeArrayEndsOnlyItsQueryOrCall();
 
@@ -107,6 +108,11 @@ class SurroundingsIT extends Terminal {
                         "mkdir -m 300 drop && cd drop && trap 'chmod 700 .' EXIT && " + plainUser + "tallystick keys",
                         Exit.USAGE))
                 .contains("/drop/a/node.p12");
+    }
+
+    private void commandsTakeTheCollectorThatWasChosenForTheNode() throws Exception {
+        run("JAVA_OPTS=\"$JAVA_OPTS -XX:+UseG1GC\" tallystick status", Exit.OK);
+        run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC tallystick verify-poll --help", Exit.OK);
     }
 
     private void lostOutputHasItsOwnCode() throws Exception {
