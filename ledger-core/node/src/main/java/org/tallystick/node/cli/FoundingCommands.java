@@ -251,9 +251,10 @@ final class FoundingCommands {
                     .isPresent();
             GenesisFile.save(settings.path(Setting.GENESIS), genesis);
             if (!peers.isEmpty()) {
+                String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
                 Files.writeString(
                         settings.file(Tallystick.FILE),
-                        "\npeers=" + peers + "\n",
+                        "\npeers=" + inOneLine + "\n",
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             }

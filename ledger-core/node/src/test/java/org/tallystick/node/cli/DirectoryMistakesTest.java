@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.Ledger;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.SettingsFile;
 
 /** A node's directory as sudo and volumes that are not mounted leave it. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -32,6 +33,18 @@ class DirectoryMistakesTest extends Terminal {
         ok("a", "init a");
 
         assertThat(type("a", "run").err()).contains("tenants=true");
+    }
+
+    @Test
+    void peersFromTheLinesOfAFileStayOneSetting() throws Exception {
+        ok("a", "init a");
+        String id = member("id", "a", "found towns a/card.json");
+
+        ok("a", "join genesis.json " + id + " --peers breda.example:30303\ncuijk.example:30303");
+
+        assertThat(SettingsFile.read(directory.resolve("a")))
+                .containsEntry("peers", "breda.example:30303,cuijk.example:30303")
+                .doesNotContainKey("cuijk.example");
     }
 
     @Test
