@@ -290,8 +290,7 @@ public final class Tallystick {
         CommandLine.ParseResult parsed = parser.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
         List<CommandLine> path = parsed.asCommandLineList();
         Object command = path.get(path.size() - 1).getCommand();
-        boolean givesVerdict = command instanceof CheckProofCommand || command instanceof VerifyPollCommand;
-        if (givesVerdict && asksForHelp(parsed)) {
+        if (takesFilesOfOthers(command) && asksForHelp(parsed)) {
             CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(words));
         }
         if (CommandLine.printHelpIfRequested(parsed)) {
@@ -367,6 +366,15 @@ public final class Tallystick {
             throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
         }
         return answer.toString();
+    }
+
+    /** Whether the exit code 0 says that files were checked or recorded, whose names others have chosen. */
+    private static boolean takesFilesOfOthers(Object command) {
+        return command instanceof CheckProofCommand
+                || command instanceof VerifyPollCommand
+                || command instanceof AnchorCommands.CheckHistory
+                || command instanceof CodeCommands.CheckJar
+                || command instanceof NotaryCommands.Notarize;
     }
 
     private static boolean asksForHelp(CommandLine.ParseResult parsed) {

@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.Setting;
 
 class HelpTest extends Terminal {
+    @Test
+    void theNameOfAFileToCheckOrRecordDoesNotPassForSuccessByHelp() {
+        for (String command : List.of("check-history", "check-jar", "notarize first.pdf")) {
+            assertThat(type("a", command + " -h.file").exit()).as(command).isEqualTo(Exit.USAGE);
+        }
+    }
+
     @Test
     void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
         for (String command :
