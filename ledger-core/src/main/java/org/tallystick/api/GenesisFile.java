@@ -25,7 +25,7 @@ public final class GenesisFile {
      *     file, and for a mistake in it line, column, what was found and what would be right
      */
     public static Genesis load(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return GenesisJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
         } catch (NoSuchFileException e) {
             throw new LedgerException(

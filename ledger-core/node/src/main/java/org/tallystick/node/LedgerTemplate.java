@@ -2,7 +2,6 @@ package org.tallystick.node;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,6 +16,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
@@ -112,7 +112,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      * @throws LedgerException when the file cannot be read, or is no template
      */
     public static LedgerTemplate load(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return TemplateJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
         } catch (NoSuchFileException e) {
             throw new LedgerException("there is no template " + file + "; get it from the member that made it", e);

@@ -1,6 +1,8 @@
 package org.tallystick.internal.files;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -11,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Makes files that appear whole or not at all. For any thread, interrupted or not. */
+/** Makes files that appear whole or not at all, for any thread, interrupted or not. Also opens those of users. */
 public final class DurableFile {
     private DurableFile() {}
 
@@ -35,6 +37,19 @@ public final class DurableFile {
     /** As {@link #create}, but takes the place of a file that exists. A crash leaves the old one or the new one. */
     public static void replace(Path file, Path draft, Content content) throws IOException {
         write(file, draft, content, true);
+    }
+
+    /**
+     * Opens what a user has named. The JDK's stream seeks to learn what is available, and on Java 21 also before it reads many
+     * bytes; that fails on a pipe.
+     */
+    public static InputStream openFileOrPipe(Path file) throws IOException {
+        return new FilterInputStream(Files.newInputStream(file)) {
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
     }
 
     private static void write(Path file, Path draft, Content content, boolean replaces) throws IOException {

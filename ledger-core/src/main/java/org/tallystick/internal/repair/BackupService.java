@@ -1,6 +1,5 @@
 package org.tallystick.internal.repair;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -18,6 +17,7 @@ import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -100,7 +100,7 @@ public final class BackupService {
 
     /** Reads a backup into a storage; see {@code LedgerStores.restore}. */
     public static Path restore(Path file, Storage storage, Hash chainId) {
-        try (InputStream in = openFileOrPipe(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             Backup.restore(in, storage, chainId, FinalChain.SCHEMA_VERSION);
             return file;
         } catch (NoSuchFileException e) {
@@ -108,15 +108,5 @@ public final class BackupService {
         } catch (IOException e) {
             throw new LedgerException("the backup " + file + " cannot be read: " + e, e);
         }
-    }
-
-    /** The JDK's stream seeks to learn what is available, which fails on a pipe. */
-    private static InputStream openFileOrPipe(Path file) throws IOException {
-        return new FilterInputStream(Files.newInputStream(file)) {
-            @Override
-            public int available() {
-                return 0;
-            }
-        };
     }
 }

@@ -2,7 +2,6 @@ package org.tallystick.node.cli;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorEvidence.Lookup;
@@ -15,6 +14,7 @@ import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
@@ -129,7 +129,7 @@ final class AnchorCommands {
     }
 
     private static Bytes read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES));
         }
     }

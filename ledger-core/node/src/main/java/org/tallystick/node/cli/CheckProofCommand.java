@@ -22,6 +22,7 @@ import org.tallystick.anchor.notary.NotaryVerdict;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -121,7 +122,7 @@ final class CheckProofCommand {
         List<String> arguments = words.subList(words.indexOf(command) + 1, words.size());
         if (!arguments.equals(List.of("--help")) && !arguments.equals(List.of("-h"))) {
             throw Exit.USAGE.because(
-                    "nothing was checked; give --help alone, and ./ before a file name that begins with -");
+                    "nothing was done; give --help alone, and ./ before a file name that begins with -");
         }
     }
 
@@ -316,7 +317,7 @@ final class CheckProofCommand {
     }
 
     static Bytes read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES + 1));
         }
     }

@@ -3,9 +3,9 @@ package org.tallystick.node.cli;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.internal.files.DurableFile;
 
 /**
  * Replaces a word {@code @FILE} of a call by that file's lines, and {@code @-} by those of the standard input. So personal data
@@ -26,7 +26,7 @@ final class FieldFiles {
             } else if (word.equals("@-")) {
                 expanded.addAll(fieldsIn(standardInput, word));
             } else {
-                try (InputStream in = Files.newInputStream(files.resolve(word.substring(1)))) {
+                try (InputStream in = DurableFile.openFileOrPipe(files.resolve(word.substring(1)))) {
                     expanded.addAll(fieldsIn(in, word));
                 }
             }

@@ -14,6 +14,7 @@ import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
@@ -43,7 +44,7 @@ final class NotaryCommands {
     }
 
     private static NotaryProof read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return NotaryProof.read(Bytes.wrap(in.readNBytes(NotaryProof.MAX_BYTES + 1)));
         } catch (MalformedException e) {
             throw Exit.USAGE.because(file + " cannot be used: " + e.getMessage());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.tallystick.ballot.RelayVoter;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.Vote;
 import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -97,7 +97,7 @@ final class PollVoteCommand implements Local {
 
     /** At least one line. */
     private List<String> readBallot() throws IOException {
-        try (InputStream in = Files.newInputStream(ballotFile)) {
+        try (InputStream in = DurableFile.openFileOrPipe(ballotFile)) {
             byte[] content = in.readNBytes(MAX_BALLOT_BYTES + 1);
             if (content.length > MAX_BALLOT_BYTES) {
                 throw Exit.USAGE.because(ballotFile + " is too long for one code and its answers");

@@ -9,7 +9,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CallerFilesTest {
     @TempDir
@@ -28,6 +32,30 @@ class CallerFilesTest {
         Files.createDirectory(directory.resolve("trial"));
         assertThat(outputOf(files, "-d", "trial", "status", "--help")).startsWith("Usage");
         assertThat(outputOf(files, "backup", "trial")).contains("another file for the node");
+    }
+
+    /** On Java 21 the JDK's stream seeks before it reads many bytes. */
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({
+        "check-jar pipe, cannot be used",
+        "check-proof proof --genesis pipe, is not valid",
+        "notary-proof pipe new --only a, cannot be used",
+        "verify-poll pipe, REJECTED",
+        "call token Issue @pipe, is not FIELD=VALUE"
+    })
+    void aPipeIsReadOnEveryJava(String command, String aboutItsContent) throws IOException {
+        Process writer = new ProcessBuilder("sh", "-c", "mkfifo pipe && echo && echo nonsense >pipe")
+                .directory(directory.toFile())
+                .start();
+        try {
+            assertThat(writer.getInputStream().read()).isEqualTo('\n');
+            assertThat(outputOf(CallerFiles.in(directory), command.split(" ")))
+                    .contains(aboutItsContent)
+                    .doesNotContain("seek");
+        } finally {
+            writer.destroy();
+        }
     }
 
     @Test
