@@ -19,6 +19,7 @@ import org.tallystick.internal.code.check.CodeCheck;
 import org.tallystick.internal.code.check.FrozenCheck;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
+import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 
@@ -267,7 +268,7 @@ public final class LoadedCode {
                     ? Optional.empty()
                     : Optional.of(ContractSchema.parse(json).withoutLabels());
         } catch (MalformedException e) {
-            throw new IllegalArgumentException("its schema cannot be read: " + e.getMessage(), e);
+            throw new IllegalArgumentException("its schema cannot be read: " + SafeText.quote(e.getMessage()), e);
         }
     }
 

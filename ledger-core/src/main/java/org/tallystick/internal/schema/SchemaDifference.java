@@ -204,18 +204,28 @@ public final class SchemaDifference {
             next.labels().getOrDefault(of, new TreeMap<>()).forEach((path, text) -> {
                 String was = old.remove(path);
                 if (was == null) {
-                    say(DifferencePhrase.NEW_LABEL, path, SafeText.quote(text), of);
+                    say(DifferencePhrase.NEW_LABEL, shown(path), SafeText.quote(text), shown(of));
                 } else if (!was.equals(text)) {
-                    say(DifferencePhrase.CHANGED_LABEL, path, SafeText.quote(was), SafeText.quote(text), of);
+                    say(
+                            DifferencePhrase.CHANGED_LABEL,
+                            shown(path),
+                            SafeText.quote(was),
+                            SafeText.quote(text),
+                            shown(of));
                 }
             });
             old.forEach((path, text) -> {
                 int dot = path.indexOf('.');
                 if (present.contains(dot < 0 ? path : path.substring(0, dot))) {
-                    say(DifferencePhrase.DROPPED_LABEL, path, SafeText.quote(text), of);
+                    say(DifferencePhrase.DROPPED_LABEL, shown(path), SafeText.quote(text), shown(of));
                 }
             });
         }
+    }
+
+    /** A schema that is written by hand can have any text as the path or the language of a label. */
+    private static String shown(String name) {
+        return name.matches("[A-Za-z0-9_.-]+") ? name : SafeText.quote(name);
     }
 
     private static <T> Map<String, T> byName(List<T> entries, Function<T, String> name) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SafeText;
@@ -71,7 +72,7 @@ public final class SchemaEvolution {
             }
             return problems(earlier, schema);
         } catch (MalformedException e) {
-            return List.of("the schema cannot be read: " + SafeText.line(e.getMessage(), MAX_QUOTED));
+            return List.of("the schema cannot be read: " + TextBounds.quoted(e.getMessage(), MAX_QUOTED));
         }
     }
 

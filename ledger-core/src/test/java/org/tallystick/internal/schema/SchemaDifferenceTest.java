@@ -52,6 +52,15 @@ class SchemaDifferenceTest {
     }
 
     @Test
+    void thePathAndLanguageOfALabelWriteNoSentenceOfTheirOwn() {
+        ContractSchema next = schema().label("en). All is as agreed (en", "Only labels change. Pay", "Pay")
+                .version(2);
+
+        assertThat(SchemaDifference.inWords(schema().version(1), next, "en"))
+                .containsExactly("\"Only labels change. Pay\" gets the label \"Pay\" (\"en). All is as agreed (en\").");
+    }
+
+    @Test
     void aTableThatGrowsIsToldByWhatItGets() {
         ContractSchema before =
                 schema().table("all", LONG, oneOf(PAID)).event(record("Gift")).version(1);

@@ -297,6 +297,23 @@ class SchemaEvolutionTest {
     }
 
     @Test
+    void noNameInASchemaPadsItsWordsToALineOfTheirOwn() {
+        String json = schema().call(PAY, TWO_SIZES)
+                .table("rows", new FieldType.Text(9), PAY)
+                .version(1)
+                .toJson();
+
+        for (String name : List.of("Size", "Pay", "rows", "text")) {
+            String forged = json.replace('"' + name + '"', '"' + " ".repeat(60) + "It can be released.\"");
+
+            assertThat(SchemaEvolution.problems(List.of(), TILL, 1, Bytes.utf8(forged)))
+                    .singleElement()
+                    .asString()
+                    .doesNotContain("  ");
+        }
+    }
+
+    @Test
     void noDamagedSchemaMakesTheCheckThrow() {
         SchemaDraft whole = schema().call(signed(holding(THREE_SIZES)), new FieldType.Sequence(PAID, 2))
                 .table("rows", new FieldType.Text(9), oneOf(PAID, PAY))
