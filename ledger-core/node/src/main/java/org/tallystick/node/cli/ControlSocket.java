@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -11,6 +12,8 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -23,11 +26,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +48,7 @@ import org.tallystick.node.Setting;
 /**
  * Carries command lines to a running node, through a socket file that only the node's user can reach. The node greets with one
  * byte when it has room, and only then is the command sent: so a caller that gives up on a frozen node knows that nothing was
- * done.
+ * done. While the command runs, the node sends a space as a heartbeat: so a caller can tell a long command from a frozen node.
  *
  * <p>Request and answer are each one JSON list, after which the sender shuts its output down. Before the request stands the {@linkplain
  * CallerFiles#code() packaged code}: the number of contracts, and each one's length and encoding.
@@ -68,6 +73,8 @@ final class ControlSocket {
     private static final int MAX_CONTRACTS = 64;
     private static final int MAX_FILE_NAME = 4_096;
     static final Duration GREETING_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
+    private static final int READ_BYTES = 64 << 10;
     private static final long RETRY_MS = 100;
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final int MAX_PATH_BYTES = 100; // operating systems allow a socket little more
@@ -136,10 +143,35 @@ final class ControlSocket {
             String[] words = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            int code = new Tallystick(files, Map.of(), out, err, Optional.of(node)).execute(words);
-            write(client, List.of(code, out, err));
-        } catch (IOException | MalformedException e) {
+            Tallystick program = new Tallystick(files, Map.of(), out, err, Optional.of(node));
+            int code = withHeartbeat(client, HEARTBEAT_INTERVAL, () -> program.execute(words));
+            Channels.newOutputStream(client).write(encode(List.of(code, out, err)));
+            client.shutdownOutput();
+        } catch (IOException | MalformedException | InterruptedException e) {
             LOG.debug("a command was broken off", e);
+        }
+    }
+
+    /** Runs a command on this thread. No heartbeat follows the return. */
+    static int withHeartbeat(SocketChannel client, Duration interval, IntSupplier command) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        Runnable beat = () -> {
+            try {
+                while (!done.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+                    client.write(ByteBuffer.wrap(new byte[] {' '}));
+                }
+            } catch (IOException | InterruptedException e) {
+                LOG.debug("the caller of a command has gone", e);
+            }
+        };
+        Thread thread = new Thread(beat, "tallystick-heartbeat");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return command.getAsInt();
+        } finally {
+            done.countDown();
+            thread.join();
         }
     }
 
@@ -160,14 +192,17 @@ final class ControlSocket {
         return size;
     }
 
-    private static void writeCode(SocketChannel channel, List<ContractCode> packaged) throws IOException {
-        DataOutputStream output = new DataOutputStream(Channels.newOutputStream(channel));
+    private static ByteBuffer request(List<ContractCode> packaged, List<?> message) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream output = new DataOutputStream(bytes);
         output.writeInt(packaged.size());
         for (ContractCode code : packaged) {
             byte[] encoded = code.encode().toArray();
             output.writeInt(encoded.length);
             output.write(encoded);
         }
+        output.write(encode(message));
+        return ByteBuffer.wrap(bytes.toByteArray());
     }
 
     private static Map<String, String> identitiesIn(JsonNode pairs) {
@@ -179,9 +214,8 @@ final class ControlSocket {
         return identities;
     }
 
-    private static void write(SocketChannel channel, List<?> message) throws IOException {
-        Channels.newOutputStream(channel).write(JsonText.compact(message).getBytes(StandardCharsets.UTF_8));
-        channel.shutdownOutput();
+    private static byte[] encode(List<?> message) {
+        return JsonText.compact(message).getBytes(StandardCharsets.UTF_8);
     }
 
     private static SocketChannel connect(NodeSettings settings, Duration patience) throws InterruptedException {
@@ -226,6 +260,39 @@ final class ControlSocket {
         }
     }
 
+    /** Sends a request, and returns the answer. Gives up when the node neither takes nor sends a byte within the timeout. */
+    static byte[] exchange(SocketChannel node, ByteBuffer request, Duration timeout)
+            throws IOException, InterruptedException {
+        try (Selector selector = Selector.open()) {
+            SelectionKey key = node.configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
+            while (request.hasRemaining()) {
+                if (node.write(request) == 0) {
+                    awaitNode(selector, timeout);
+                }
+            }
+            node.shutdownOutput();
+            key.interestOps(SelectionKey.OP_READ);
+            ByteArrayOutputStream answer = new ByteArrayOutputStream();
+            ByteBuffer part = ByteBuffer.allocate(READ_BYTES);
+            for (int size = 0; size >= 0; size = node.read(part.clear())) {
+                answer.write(part.array(), 0, size);
+                awaitNode(selector, timeout);
+            }
+            return answer.toByteArray();
+        }
+    }
+
+    private static void awaitNode(Selector selector, Duration timeout) throws IOException, InterruptedException {
+        selector.selectedKeys().clear();
+        // The second look is for a caller that was itself suspended for that long, as by Ctrl-Z.
+        boolean isReady = selector.select(timeout.toMillis()) > 0 || selector.selectNow() > 0;
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        } else if (!isReady) {
+            throw Exit.UNKNOWN.because("the node froze before it answered; the command may still take effect");
+        }
+    }
+
     /** Has the node run a command line; writes its output here, and returns its exit code. */
     static int send(
             NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
@@ -248,10 +315,9 @@ final class ControlSocket {
             if (!patience.isZero()) {
                 sent.add(0, WAITED + "=" + Duration.ofNanos(System.nanoTime() - began));
             }
-            writeCode(node, files.code());
-            write(node, List.of(files.workingDirectory(), identities, sent));
+            ByteBuffer request = request(files.code(), List.of(files.workingDirectory(), identities, sent));
             List<JsonNode> answer =
-                    JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(PARTS_OF_MESSAGE);
+                    JsonText.parse(exchange(node, request, GREETING_TIMEOUT)).list(PARTS_OF_MESSAGE);
             out.write(answer.get(1).text());
             err.write(answer.get(2).text());
             return answer.get(0).natural();
