@@ -258,7 +258,15 @@ public final class HttpPort implements AutoCloseable {
                 throw new LedgerException("a gateway on " + host
                         + " needs TLS and its public address; give both, or listen on 127.0.0.1");
             }
+            certificate.ifPresent(fromFile -> fromFile.expectHosts(publicHosts()));
             return new PortSettings(local, tls, certificate, addresses, new TrustedProxies(proxies), limits);
+        }
+
+        private List<String> publicHosts() {
+            return Stream.concat(
+                            addresses.stream().map(URI::getHost),
+                            domains.stream().map(domain -> "*." + domain.getHost()))
+                    .toList();
         }
     }
 }

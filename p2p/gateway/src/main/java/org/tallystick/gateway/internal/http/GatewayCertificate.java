@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,9 +22,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
@@ -42,8 +47,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * The gateway's certificate, from a PKCS #12 file that a renewal job replaces.
  *
  * <p>The file is read each second and compared by content, since times and names say nothing where links are swapped. A
- * file that is missing, half-written, without a key or not valid now never replaces a certificate that works. Safe for use by
- * several threads.
+ * file that is missing, half-written, without a key, not valid now or for another site never replaces a certificate that
+ * works. Safe for use by several threads.
  */
 public final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
@@ -59,6 +64,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private final Supplier<char[]> password;
     private final InstantSource clock;
     private volatile LoadedKeyStore current;
+    private volatile List<String> hosts = List.of();
     private volatile int failuresInARow; // written by one thread at a time
     private Optional<NodeRuntime> watcher = Optional.empty(); // guarded by this
 
@@ -68,8 +74,10 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         final SSLContext context;
         final Instant from;
         final Instant until;
+        private final Set<String> names = new HashSet<>();
 
-        LoadedKeyStore(byte[] content, SSLContext context, List<X509Certificate> certificates) {
+        LoadedKeyStore(byte[] content, SSLContext context, List<X509Certificate> certificates)
+                throws CertificateParsingException {
             this.content = content;
             this.context = context;
             this.from = certificates.stream()
@@ -80,6 +88,18 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
                     .map(certificate -> certificate.getNotAfter().toInstant())
                     .min(Comparator.naturalOrder())
                     .orElseThrow();
+            for (X509Certificate certificate : certificates) {
+                for (List<?> kindAndName :
+                        Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of())) {
+                    names.add(kindAndName.get(1).toString().toLowerCase(Locale.ROOT));
+                }
+            }
+        }
+
+        /** Whether it names the host, also by a wildcard. */
+        boolean isFor(String host) {
+            String name = host.toLowerCase(Locale.ROOT);
+            return names.contains(name) || names.contains(name.replaceFirst("^[^.]+", "*"));
         }
 
         /** When health begins to warn of the expiry. */
@@ -171,6 +191,11 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         return current.context;
     }
 
+    /** Sets the host names that clients ask for. A certificate for one of them is not replaced by a certificate for none. */
+    public void expectHosts(List<String> names) {
+        hosts = List.copyOf(names);
+    }
+
     /** Checks the file each second, on a thread of its own, until closed. */
     public synchronized void watch(String threadName) {
         NodeRuntime runtime =
@@ -216,6 +241,9 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         Instant now = clock.instant();
         if (!next.isValidAt(now) && current.isValidAt(now)) {
             throw new KeyStoreException("its certificate is valid from " + next.from + " until " + next.until);
+        }
+        if (hosts.stream().anyMatch(current::isFor) && hosts.stream().noneMatch(next::isFor)) {
+            throw new KeyStoreException("its certificate is not for " + String.join(" or ", hosts));
         }
         current = next;
         LOG.info("the gateway has a new certificate, valid until {}", next.until);

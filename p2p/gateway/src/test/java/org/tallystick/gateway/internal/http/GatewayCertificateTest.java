@@ -21,10 +21,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -50,18 +54,19 @@ class GatewayCertificateTest {
         return start.plus(number, ChronoUnit.DAYS);
     }
 
-    private byte[] keyStore(int firstDay, int lastDay) throws Exception {
+    private byte[] keyStore(int firstDay, int lastDay, String... hosts) throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X500Name name = new X500Name("CN=until day " + lastDay);
+        JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                name, BigInteger.ONE, Date.from(day(firstDay)), Date.from(day(lastDay)), name, keys.getPublic());
+        if (hosts.length > 0) {
+            GeneralName[] names = Arrays.stream(hosts)
+                    .map(host -> new GeneralName(GeneralName.dNSName, host))
+                    .toArray(GeneralName[]::new);
+            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+        }
         X509Certificate certificate = new JcaX509CertificateConverter()
-                .getCertificate(new JcaX509v3CertificateBuilder(
-                                name,
-                                BigInteger.ONE,
-                                Date.from(day(firstDay)),
-                                Date.from(day(lastDay)),
-                                name,
-                                keys.getPublic())
-                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+                .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("gateway", keys.getPrivate(), password.toCharArray(), new Certificate[] {certificate});
@@ -165,6 +170,30 @@ class GatewayCertificateTest {
         certificate.refresh();
         assertThat(certificate.expiry()).isEqualTo(day(100));
         assertThat(certificate.warnings()).isEmpty();
+    }
+
+    /** Certbot runs a common hook for each certificate of the machine. */
+    @Test
+    void theCertificateOfAnotherSiteDoesNotReplaceTheGatewaysOwn() throws Exception {
+        GatewayCertificate certificate = open(keyStore(-1, 30, "placeholder"));
+        certificate.expectHosts(List.of("ledger.example.org", "former.example.net"));
+
+        assertThat(renew(certificate, 40, "internal")).isEqualTo(day(40));
+        assertThat(renew(certificate, 50, "Ledger.example.org", "former.example.net"))
+                .isEqualTo(day(50));
+        assertThat(renew(certificate, 60, "mail.example.org", "*.org")).isEqualTo(day(50));
+        for (int check = 0; check < 5; check++) {
+            certificate.refresh();
+        }
+        assertThat(certificate.warnings()).singleElement().asString().contains("cannot be used");
+        assertThat(renew(certificate, 70, "*.example.org")).isEqualTo(day(70));
+    }
+
+    /** Returns the end of the certificate that is then in use. */
+    private Instant renew(GatewayCertificate certificate, int lastDay, String... hosts) throws Exception {
+        Files.write(file(), keyStore(-1, lastDay, hosts));
+        certificate.refresh();
+        return certificate.expiry();
     }
 
     @Test
