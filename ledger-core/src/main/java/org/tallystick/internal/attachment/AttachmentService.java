@@ -88,8 +88,9 @@ public final class AttachmentService implements LedgerAttachments {
                 ? link.query(new DutiesOf(AccountCodec.idOf(self))).store()
                 : StoreMark.NONE;
         try {
-            HolderStore store =
-                    HolderStore.open(setup, link.note(), StoreLabel.ownerOf(link.chainId(), self), recorded, link::now);
+            Hash owner = StoreLabel.ownerOf(link.chainId(), self);
+            boolean mayBeOnlyHolder = link.validators().size() == 1;
+            HolderStore store = HolderStore.open(setup, link.note(), owner, recorded, mayBeOnlyHolder, link::now);
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLoss loss) {
             throw new StorageException(

@@ -55,10 +55,11 @@ record HolderStore(
      *
      * @param owner identifies the chain and the node
      * @param recorded what this node's copy of the ledger has; it may be behind, so {@link #checkIn} has the last word
+     * @param mayBeOnlyHolder whether the ledger lets a class have a single holder
      * @throws StoreLoss if a part is absent or older, and its code is not among the declared ones
      */
     static HolderStore open(
-            HolderSetup setup, WitnessNote note, Hash owner, StoreMark recorded, Supplier<Instant> clock)
+            HolderSetup setup, WitnessNote note, Hash owner, StoreMark recorded, boolean mayBeOnlyHolder, Supplier<Instant> clock)
             throws IOException {
         AttachmentStore volume = setup.store();
         Set<String> declared = setup.options().declaredLosses();
@@ -73,6 +74,8 @@ record HolderStore(
         Optional<StoreLoss> lostFiles = lossOfFiles(ring.label(), recorded, witness);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
+        } else if (mayBeOnlyHolder) {
+            requireAllFilesOrDeclaredLost(found, ring.label(), witness, declared);
         }
         boolean isCopyLost = found.containsKey(AttachmentStore.COPY_LOST);
         if (lostFiles.isPresent() || (isCopyLost && !ring.label().isNone())) {
@@ -119,6 +122,24 @@ record HolderStore(
             return Optional.of(StoreLoss.olderCopyOf(label.mark()));
         }
         return Optional.empty();
+    }
+
+    /**
+     * Opening destroys the key of each file that is absent. Other nodes fetch such an attachment again, but the only holder would
+     * lose it for good, although its file may merely not have been copied yet.
+     */
+    private static void requireAllFilesOrDeclaredLost(
+            Map<String, Long> found, StoreLabel label, StoreWitness witness, Set<String> declared) throws StoreLoss {
+        long present = found.entrySet().stream()
+                .flatMap(file -> SealedFile.named(file.getKey(), file.getValue()).stream())
+                .map(SealedFile::commitment)
+                .distinct()
+                .count();
+        long missing = witness.held() - present;
+        if (missing > 0 && !label.isNone() && !label.lossDeclared()) {
+            String finding = missing + " of the " + witness.held() + " files of attachments (data-*) are missing";
+            new StoreLoss(finding, missing + " files of " + label.mark()).throwUnlessIn(declared);
+        }
     }
 
     /** Throws {@link StoreLoss} instead if the operator has not declared the loss. */

@@ -74,6 +74,9 @@ public final class SealedFiles {
         // A crash may have cut a write short in any free slot.
         IntStream.range(0, ring.size()).filter(slot -> !taken.get(slot)).forEach(this::spoil);
         erase(List.of());
+        if (witness.held() > held.size()) { // as when all keys were lost
+            witness.keepsOnly(held.size());
+        }
     }
 
     /** A file whose key has been destroyed must not touch its slot, which another may have by now. */
@@ -140,16 +143,20 @@ public final class SealedFiles {
         try {
             draft.slot = takeSlot();
             store.put(draft);
-            requireVolume();
-            witness.fileStored();
+            countAndAdd(draft.file);
         } catch (IOException | RuntimeException | Error e) {
             abandon(draft);
             throw e;
         }
-        add(draft.file);
         written.incrementAndGet();
         shares.stored(payer);
         return draft.content;
+    }
+
+    private synchronized void countAndAdd(SealedFile file) throws IOException {
+        requireVolume();
+        witness.fileStored(held.size() + (held.containsKey(file.commitment()) ? 0L : 1L));
+        add(file);
     }
 
     /** A file that is being written, with what it has taken so far. */
@@ -303,7 +310,7 @@ public final class SealedFiles {
         if (spoiled.isEmpty()) {
             return;
         }
-        witness.requireVolume();
+        witness.keepsOnly(held.size());
         try {
             ring.renew(spoiled);
         } finally {

@@ -2,6 +2,7 @@ package org.tallystick.internal.attachment;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
@@ -10,9 +11,13 @@ import org.tallystick.spi.storage.AttachmentStore;
  * Notes beside the node's blocks how far its attachments have come, after each new file and each reading. The ledger learns of new
  * files only once a minute, and of readings once a day; this shows a copy that lacks a single one. The volume is always written
  * first, so a crash never looks like a loss. Thread-safe.
+ *
+ * <p>The volume also counts the attachments that it has now, which shows a copy that was broken off. That number rises after a file
+ * is stored, and falls before one is removed.
  */
 final class StoreWitness {
     private static final String COUNTER = "file-count";
+    private static final int COUNTER_BYTES = 2 * Long.BYTES;
 
     /** Of the store with an id: the number of files ever stored, the day of the last reading, and that day's number of lines. */
     private record Seen(Hash store, long files, long day, long lines) {
@@ -36,12 +41,17 @@ final class StoreWitness {
     private final AttachmentStore volume;
     private final WitnessNote note;
     private long files; // as the volume counts them; guarded by this, as what follows
+    private long held;
     private Seen seen;
 
     StoreWitness(AttachmentStore volume, Map<String, Long> found, WitnessNote note) throws IOException {
         this.volume = volume;
         this.note = note;
-        this.files = found.getOrDefault(COUNTER, 0L) == Long.BYTES ? readCounter() : 0;
+        int size = (int) Math.min(found.getOrDefault(COUNTER, 0L), COUNTER_BYTES);
+        byte[] stored = size < Long.BYTES ? new byte[0] : volume.read(COUNTER, 0, size);
+        ByteBuffer counts = ByteBuffer.wrap(Arrays.copyOf(stored, COUNTER_BYTES));
+        this.files = counts.getLong();
+        this.held = counts.getLong();
         this.seen = note.read().map(Seen::decode).orElse(Seen.NOTHING);
     }
 
@@ -79,12 +89,27 @@ final class StoreWitness {
         }
     }
 
-    synchronized void fileStored() throws IOException {
-        requireVolume();
-        volume.write(
-                COUNTER, 0, ByteBuffer.allocate(Long.BYTES).putLong(files + 1).array());
-        files++;
+    /** The number of attachments that the volume has by its own count; after a crash it may have more. */
+    synchronized long held() {
+        return held;
+    }
+
+    synchronized void fileStored(long heldNow) throws IOException {
+        count(files + 1, heldNow);
         keep(new Seen(seen.store(), files, seen.day(), seen.lines()));
+    }
+
+    /** Before the files of all other attachments are removed. */
+    synchronized void keepsOnly(long attachments) throws IOException {
+        count(files, attachments);
+    }
+
+    private void count(long everStored, long heldNow) throws IOException {
+        requireVolume();
+        byte[] counts = ByteBuffer.allocate(COUNTER_BYTES).putLong(everStored).putLong(heldNow).array();
+        volume.write(COUNTER, 0, counts);
+        files = everStored;
+        held = heldNow;
     }
 
     synchronized void readingLogged(long day, long lines) throws IOException {

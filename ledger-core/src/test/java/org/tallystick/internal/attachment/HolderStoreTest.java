@@ -43,6 +43,7 @@ class HolderStoreTest {
     private Optional<byte[]> besideBlocks = Optional.empty();
     private int declarations;
     private int checkIns;
+    private boolean isOnlyHolder = true;
     private long nanoTime;
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private Map<String, byte[]> olderFiles;
@@ -124,7 +125,7 @@ class HolderStoreTest {
     }
 
     private void open(StoreMark known, String... declared) throws IOException {
-        running = HolderStore.open(setup(declared), note, OWNER, known, () -> now);
+        running = HolderStore.open(setup(declared), note, OWNER, known, isOnlyHolder, () -> now);
         schedule = new CheckInSchedule(running, registry, () -> nanoTime);
     }
 
@@ -224,6 +225,61 @@ class HolderStoreTest {
     }
 
     @Test
+    void theOnlyHolderDestroysNoKeyOfAFileThatAnUnfinishedCopyLacks() throws IOException {
+        copyNow();
+        removeFileOf(held);
+
+        StoreLoss loss = catchThrowableOfType(StoreLoss.class, this::start);
+        assertThat(vault.root().orElseThrow()).isEqualTo(olderRoot);
+        assertThat(loss).hasMessageContaining("1 of the 2 files");
+
+        volume.files.putAll(olderFiles);
+        start();
+        assertThat(running.files().verify(held)).isTrue();
+    }
+
+    private void removeFileOf(Hash commitment) {
+        volume.files.keySet().removeIf(name -> name.startsWith(SealedFile.PREFIX + commitment));
+    }
+
+    @Test
+    void aFileThatIsDeclaredLostCostsNoOtherAndDeclaresNoLaterLoss() throws IOException {
+        Hash stays = put();
+        removeFileOf(held);
+        String code = refusal().code();
+
+        start(code);
+        start();
+
+        assertThat(running.files().verify(stays)).isTrue();
+        assertThat(declarations).isZero();
+        removeFileOf(stays);
+        assertThat(refusal(code)).hasMessageContaining("1 of the 2 files");
+    }
+
+    @Test
+    void aHolderThatCanFetchAMissingFileStartsWithoutIt() throws IOException {
+        isOnlyHolder = false;
+        removeFileOf(held);
+
+        start();
+
+        assertThat(running.files().all()).hasSize(1);
+    }
+
+    @Test
+    void aCrashAtAnyStepOfAnErasureIsNoLoss() throws IOException {
+        for (int steps = 0; steps < 14; steps++) {
+            Hash goes = put();
+            volume.stepsLeft.set(steps);
+            catchThrowableOfType(IOException.class, () -> running.files().erase(List.of(goes)));
+            volume.stepsLeft.set(Long.MAX_VALUE);
+            start();
+        }
+        assertThat(declarations).isZero();
+    }
+
+    @Test
     void aCopyThatHasGoneAstrayIsSignedAsALossOnceAndCostsNoAttachment() throws IOException {
         volume.files.put(AttachmentStore.COPY_LOST, new byte[0]);
 
@@ -285,7 +341,7 @@ class HolderStoreTest {
     @Test
     void theStoreOfAnotherNodeIsLeftAlone() {
         Map<String, byte[]> files = Map.copyOf(volume.files);
-        assertThatThrownBy(() -> HolderStore.open(setup(), note, Hash.ZERO, StoreMark.NONE, () -> now))
+        assertThatThrownBy(() -> HolderStore.open(setup(), note, Hash.ZERO, StoreMark.NONE, isOnlyHolder, () -> now))
                 .hasMessageContaining("another node");
         assertThat(volume.files).isEqualTo(files);
     }
