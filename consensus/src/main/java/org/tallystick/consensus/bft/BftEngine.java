@@ -19,9 +19,24 @@ public final class BftEngine implements ConsensusEngine {
     public static final String NAME = "bft";
 
     private final FinalityVerifier verifier = new BftFinalityVerifier();
+    private final boolean hasHadOthers;
 
     /** Does nothing. */
-    public BftEngine() {}
+    public BftEngine() {
+        this(false);
+    }
+
+    private BftEngine(boolean hasHadOthers) {
+        this.hasHadOthers = hasHadOthers;
+    }
+
+    /**
+     * The engine for a validator that was once the only one, on a ledger that has had others since. With an empty vote journal it
+     * does not vote in an epoch without others. It would else take an old backup, or the genesis, for the end of the chain.
+     */
+    public static BftEngine noLongerAlone() {
+        return new BftEngine(true);
+    }
 
     @Override
     public String name() {
@@ -45,6 +60,6 @@ public final class BftEngine implements ConsensusEngine {
 
     @Override
     public ConsensusProtocol create(EngineContext context) {
-        return new BftProtocol(context);
+        return new BftProtocol(context, hasHadOthers);
     }
 }

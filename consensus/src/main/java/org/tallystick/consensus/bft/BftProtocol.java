@@ -19,6 +19,7 @@ import org.tallystick.spi.storage.VoteJournal;
  */
 final class BftProtocol implements ConsensusProtocol {
     private final EngineContext context;
+    private final boolean hasHadOthers;
     private final EarlyMessages early = new EarlyMessages();
     private List<VoteJournal.Entry> laterRecords = List.of();
     private EpochProtocol epoch;
@@ -27,8 +28,9 @@ final class BftProtocol implements ConsensusProtocol {
     private int readyTransactions;
     private long lastRequest;
 
-    BftProtocol(EngineContext context) {
+    BftProtocol(EngineContext context, boolean hasHadOthers) {
         this.context = context;
+        this.hasHadOthers = hasHadOthers;
         epoch = new EpochProtocol(context, this::nextRequest);
     }
 
@@ -64,7 +66,13 @@ final class BftProtocol implements ConsensusProtocol {
                 MessageCodec.epochOf(start.certificate()) == epoch.committee().epoch() - 1;
         lastOfLast = start.headHash();
         endOfLast = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
-        epoch.start(start, vouched, !laterRecords.isEmpty(), effects);
+        boolean isOver = !laterRecords.isEmpty() || (!vouched && mayBeAloneInThePast(start));
+        epoch.start(start, vouched, isOver, effects);
+    }
+
+    /** In such an epoch there is no validator that could tell this one of its lost votes. */
+    private boolean mayBeAloneInThePast(EngineEvent.Start start) {
+        return hasHadOthers && epoch.committee().size() == 1 && start.journal().isEmpty();
     }
 
     /** The last block of the epoch is final and on disk: views restart, and nothing of the old epoch counts. */

@@ -50,6 +50,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
@@ -402,7 +403,8 @@ public final class NodeSettings implements AutoCloseable {
                     path(Setting.GENESIS),
                     alone(begun, validator(DEVELOPER), account().publicKey()));
         }
-        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
+        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)))
+                .service(new FoundersWatch(path(Setting.DIRECTORY)));
     }
 
     /** The same with the parts that the tenants of a host share. */
@@ -437,7 +439,14 @@ public final class NodeSettings implements AutoCloseable {
         return node.genesis(genesis)
                 .identity(identity())
                 .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
-                .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+                .engine(engineOf(genesis));
+    }
+
+    private ConsensusEngine engineOf(Genesis genesis) {
+        if (genesis.engine().equals(BftEngine.NAME) && TenantFiles.isNotedNotAlone(path(Setting.DIRECTORY))) {
+            return BftEngine.noLongerAlone();
+        }
+        return BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
     }
 
     /** The account whose approval of a release is this node's consent; empty for a host that has no account. */

@@ -106,7 +106,7 @@ final class Tenants {
     private boolean hasUnnotedValidators(TenantSlot slot) {
         return slot.open()
                 .map(TenantSlot.Open::ledger)
-                .filter(ledger -> ledger.config().validators().size() > 1)
+                .filter(TenantFiles::hasOtherValidators)
                 .filter(ledger -> TenantFiles.wasAlwaysAlone(files.of(slot.name), ledger.genesis()))
                 .isPresent();
     }
@@ -114,7 +114,7 @@ final class Tenants {
     /** A restore must know of other validators also when the store can no longer be read. The caller holds the lock. */
     void noteValidators(TenantSlot slot) throws IOException {
         if (hasUnnotedValidators(slot)) {
-            files.noteNotAlone(slot.name);
+            TenantFiles.noteNotAlone(files.of(slot.name));
         }
     }
 

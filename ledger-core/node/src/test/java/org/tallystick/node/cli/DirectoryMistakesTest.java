@@ -2,17 +2,27 @@ package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.SettingsFile;
@@ -35,6 +45,12 @@ class DirectoryMistakesTest extends Terminal {
         assertThat(type("a", "run").err()).contains("tenants=true");
     }
 
+    private static NodeSettings aloneIn(Path home) {
+        return new NodeSettings(
+                "",
+                Map.of(Setting.DIRECTORY, home.toString(), Setting.DEVELOPMENT, "true", Setting.LISTEN, "127.0.0.1:0"));
+    }
+
     @Test
     void peersFromTheLinesOfAFileStayOneSetting() throws Exception {
         ok("a", "init a");
@@ -50,9 +66,7 @@ class DirectoryMistakesTest extends Terminal {
     @Test
     void anEmptyMountPointIsNotMadeIntoAStoreByACheckButTakesABackup() throws Exception {
         Path home = directory.resolve("a");
-        NodeSettings settings = new NodeSettings(
-                "",
-                Map.of(Setting.DIRECTORY, home.toString(), Setting.DEVELOPMENT, "true", Setting.LISTEN, "127.0.0.1:0"));
+        NodeSettings settings = aloneIn(home);
         try (Ledger ledger = settings.builder(List.of()).open()) {
             ledger.operations().backup(directory.resolve("backup")).join();
         }
@@ -65,6 +79,47 @@ class DirectoryMistakesTest extends Terminal {
         ok("a", "restore backup");
         assertThat(ok("a", "verify")).contains("Damaged: 0");
         assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
+    }
+
+    /** It would take itself for the only validator, and sign other blocks at the heights of the real ones. */
+    @Test
+    void aFounderThatIsNoLongerAloneDoesNotVoteOnABackupOfThatTime() throws IOException {
+        Path home = directory.resolve("a");
+        NodeSettings settings = aloneIn(home);
+        try (Ledger ledger = settings.builder(List.of()).open()) {
+            ledger.operations().backup(directory.resolve("backup")).join();
+            addValidator(ledger, settings.account());
+        }
+        Files.move(home.resolve("store"), directory.resolve("damaged"));
+        ok("a", "restore backup");
+
+        try (Ledger restored = settings.builder(List.of()).open()) {
+            Health health = await().pollInterval(Duration.ofMillis(5))
+                    .atMost(Duration.ofSeconds(60))
+                    .until(restored::health, now -> !(now instanceof Health.Starting));
+
+            assertThat(health.describe()).contains("This validator does not vote");
+        }
+    }
+
+    /** By a recovery, which needs no word of the new validator. */
+    private static void addValidator(Ledger ledger, Signer recoveryKey) {
+        Validator second = new Validator(
+                "second",
+                PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]).publicKey(),
+                new NodeId(recoveryKey.publicKey()));
+        List<Validator> both = List.of(ledger.config().validators().get(0), second);
+        BlockRef head = ledger.head();
+        RecoveryStatement statement = new RecoveryStatement(
+                head.height(),
+                head.hash(),
+                head.timestamp().toEpochMilli() + 1,
+                ledger.config().next(both));
+        ledger.governance()
+                .recover(RecoveryCertificate.of(
+                        statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), recoveryKey))))
+                .join()
+                .resultOrThrow();
     }
 
     @Test

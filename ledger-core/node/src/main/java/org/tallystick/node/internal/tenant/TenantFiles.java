@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
@@ -105,14 +107,26 @@ public record TenantFiles(Path home) {
         FileTrees.delete(restored);
     }
 
-    /** Notes for good that a ledger which began with one validator has had several. */
-    public void noteNotAlone(String name) throws IOException {
-        FileTrees.write(of(name).resolve(NOT_ALONE), ""); // empty, so that a full disk takes it
+    /** Whether a ledger has a validator now whose node is not one of the genesis. */
+    public static boolean hasOtherValidators(Ledger ledger) {
+        ValidatorSet founders = ledger.genesis().validators();
+        return ledger.config().validators().validators().stream()
+                .anyMatch(validator -> founders.indexOf(validator.node()).isEmpty());
     }
 
-    /** Whether the ledger in the directory of a tenant has never had more than one validator, as far as this was noted. */
+    /** Notes for good, in the directory of a tenant or node, that a ledger which began with one validator has had others. */
+    public static void noteNotAlone(Path directory) throws IOException {
+        FileTrees.write(directory.resolve(NOT_ALONE), ""); // empty, so that a full disk takes it
+    }
+
+    /** Whether {@link #noteNotAlone} has been called for a directory. */
+    public static boolean isNotedNotAlone(Path directory) {
+        return !Files.notExists(directory.resolve(NOT_ALONE));
+    }
+
+    /** Whether the ledger in the directory of a tenant has never had another validator than its founder, as far as this was noted. */
     public static boolean wasAlwaysAlone(Path directory, Genesis genesis) {
-        return genesis.validators().size() == 1 && Files.notExists(directory.resolve(NOT_ALONE));
+        return genesis.validators().size() == 1 && !isNotedNotAlone(directory);
     }
 
     /**

@@ -1,0 +1,62 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Subscription;
+import org.tallystick.node.internal.tenant.TenantFiles;
+
+/**
+ * Notes beside the keys of a ledger's only founder that other validators have come. A node that has lost its store cannot learn that
+ * from an old backup or from the genesis. A host makes the same note for its tenants. Safe for use by several threads.
+ */
+final class FoundersWatch implements LedgerService {
+    private static final Logger LOG = LoggerFactory.getLogger(FoundersWatch.class);
+
+    private final Path directory;
+    private Ledger ledger; // guarded by this, as is the next
+    private Subscription blocks; // null while there is nothing to watch
+
+    FoundersWatch(Path directory) {
+        this.directory = directory;
+    }
+
+    @Override
+    public synchronized void start(Ledger node) {
+        ledger = node;
+        boolean isFounder = node.genesis().validators().indexOf(node.nodeId()).isPresent();
+        if (isFounder
+                && node.genesis().governance().isPresent()
+                && TenantFiles.wasAlwaysAlone(directory, node.genesis())) {
+            blocks = node.chain().subscribe(node.head().height() + 1, block -> check());
+            check();
+        }
+    }
+
+    private synchronized void check() {
+        if (blocks != null && TenantFiles.hasOtherValidators(ledger)) {
+            try {
+                TenantFiles.noteNotAlone(directory);
+                stop();
+            } catch (IOException e) {
+                LOG.warn("cannot note in {} that the ledger has other validators: {}", directory, e.toString());
+            }
+        }
+    }
+
+    private void stop() {
+        if (blocks != null) {
+            blocks.close();
+            blocks = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        check(); // the last block may not have been delivered yet
+        stop();
+    }
+}
