@@ -89,8 +89,9 @@ public final class AttachmentService implements LedgerAttachments {
                 : StoreMark.NONE;
         try {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);
-            boolean mayBeOnlyHolder = link.validators().size() == 1;
-            HolderStore store = HolderStore.open(setup, link.note(), owner, recorded, mayBeOnlyHolder, link::now);
+            LastCopies lastCopies = new LastCopies(link, self);
+            HolderStore store =
+                    HolderStore.open(setup, link.note(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLoss loss) {
             throw new StorageException(

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
@@ -55,11 +57,16 @@ record HolderStore(
      *
      * @param owner identifies the chain and the node
      * @param recorded what this node's copy of the ledger has; it may be behind, so {@link #checkIn} has the last word
-     * @param mayBeOnlyHolder whether the ledger lets a class have a single holder
+     * @param lacksALastCopy see {@link LastCopies#isAnyMissingFrom}; asked only if files are missing
      * @throws StoreLoss if a part is absent or older, and its code is not among the declared ones
      */
     static HolderStore open(
-            HolderSetup setup, WitnessNote note, Hash owner, StoreMark recorded, boolean mayBeOnlyHolder, Supplier<Instant> clock)
+            HolderSetup setup,
+            WitnessNote note,
+            Hash owner,
+            StoreMark recorded,
+            Predicate<Set<Hash>> lacksALastCopy,
+            Supplier<Instant> clock)
             throws IOException {
         AttachmentStore volume = setup.store();
         Set<String> declared = setup.options().declaredLosses();
@@ -74,8 +81,11 @@ record HolderStore(
         Optional<StoreLoss> lostFiles = lossOfFiles(ring.label(), recorded, witness);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
-        } else if (mayBeOnlyHolder) {
-            requireAllFilesOrDeclaredLost(found, ring.label(), witness, declared);
+        } else if (!ring.label().isNone() && !ring.label().lossDeclared()) {
+            Optional<StoreLoss> lostCopies = lossOfLastCopies(found, ring.label(), witness, lacksALastCopy);
+            if (lostCopies.isPresent()) {
+                lostCopies.get().throwUnlessIn(declared);
+            }
         }
         boolean isCopyLost = found.containsKey(AttachmentStore.COPY_LOST);
         if (lostFiles.isPresent() || (isCopyLost && !ring.label().isNone())) {
@@ -125,21 +135,22 @@ record HolderStore(
     }
 
     /**
-     * Opening destroys the key of each file that is absent. Other nodes fetch such an attachment again, but the only holder would
+     * Opening destroys the key of each file that is absent. One of several holders fetches it again. The only one would
      * lose it for good, although its file may merely not have been copied yet.
      */
-    private static void requireAllFilesOrDeclaredLost(
-            Map<String, Long> found, StoreLabel label, StoreWitness witness, Set<String> declared) throws StoreLoss {
-        long present = found.entrySet().stream()
+    private static Optional<StoreLoss> lossOfLastCopies(
+            Map<String, Long> found, StoreLabel label, StoreWitness witness, Predicate<Set<Hash>> lacksALastCopy) {
+        Set<Hash> present = found.entrySet().stream()
                 .flatMap(file -> SealedFile.named(file.getKey(), file.getValue()).stream())
                 .map(SealedFile::commitment)
-                .distinct()
-                .count();
-        long missing = witness.held() - present;
-        if (missing > 0 && !label.isNone() && !label.lossDeclared()) {
-            String finding = missing + " of the " + witness.held() + " files of attachments (data-*) are missing";
-            new StoreLoss(finding, missing + " files of " + label.mark()).throwUnlessIn(declared);
+                .collect(Collectors.toSet());
+        long missing = witness.held() - present.size();
+        if (missing <= 0 || !lacksALastCopy.test(present)) {
+            return Optional.empty();
         }
+        String finding = missing + " of the " + witness.held()
+                + " files of attachments (data-*) are missing, and this node is the only holder of some";
+        return Optional.of(new StoreLoss(finding, missing + " files of " + label.mark()));
     }
 
     /** Throws {@link StoreLoss} instead if the operator has not declared the loss. */

@@ -106,7 +106,10 @@ final class StoreWitness {
 
     private void count(long everStored, long heldNow) throws IOException {
         requireVolume();
-        byte[] counts = ByteBuffer.allocate(COUNTER_BYTES).putLong(everStored).putLong(heldNow).array();
+        byte[] counts = ByteBuffer.allocate(COUNTER_BYTES)
+                .putLong(everStored)
+                .putLong(heldNow)
+                .array();
         volume.write(COUNTER, 0, counts);
         files = everStored;
         held = heldNow;

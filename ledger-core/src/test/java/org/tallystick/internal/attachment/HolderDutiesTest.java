@@ -34,7 +34,7 @@ class HolderDutiesTest {
                 link.note(),
                 StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
                 StoreMark.NONE,
-                /* mayBeOnlyHolder= */ false,
+                files -> false,
                 link::now);
         HolderRuntime runtime = time.runtime();
         parts = new HolderParts(

@@ -30,7 +30,7 @@ class HolderRoundTest {
                 link.note(),
                 StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
                 StoreMark.NONE,
-                /* mayBeOnlyHolder= */ false,
+                files -> false,
                 link::now);
         HolderRuntime runtime = time.runtime();
         RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, runtime);

@@ -38,12 +38,13 @@ class HolderStoreTest {
 
     private final InMemoryAttachments volume = new InMemoryAttachments();
     private final HolderRuntime runtime = new SimulatedTime().runtime();
+    private final ScriptedLink link = new ScriptedLink();
+    private final LastCopies lastCopies = new LastCopies(link, ScriptedLink.SELF.publicKey());
     private InMemoryAttachments vault = new InMemoryAttachments();
     private StoreMark onLedger = StoreMark.NONE;
     private Optional<byte[]> besideBlocks = Optional.empty();
     private int declarations;
     private int checkIns;
-    private boolean isOnlyHolder = true;
     private long nanoTime;
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private Map<String, byte[]> olderFiles;
@@ -125,7 +126,7 @@ class HolderStoreTest {
     }
 
     private void open(StoreMark known, String... declared) throws IOException {
-        running = HolderStore.open(setup(declared), note, OWNER, known, isOnlyHolder, () -> now);
+        running = HolderStore.open(setup(declared), note, OWNER, known, lastCopies::isAnyMissingFrom, () -> now);
         schedule = new CheckInSchedule(running, registry, () -> nanoTime);
     }
 
@@ -227,7 +228,7 @@ class HolderStoreTest {
     @Test
     void theOnlyHolderDestroysNoKeyOfAFileThatAnUnfinishedCopyLacks() throws IOException {
         copyNow();
-        removeFileOf(held);
+        removeFileOfHeld();
 
         StoreLoss loss = catchThrowableOfType(StoreLoss.class, this::start);
         assertThat(vault.root().orElseThrow()).isEqualTo(olderRoot);
@@ -238,14 +239,17 @@ class HolderStoreTest {
         assertThat(running.files().verify(held)).isTrue();
     }
 
-    private void removeFileOf(Hash commitment) {
-        volume.files.keySet().removeIf(name -> name.startsWith(SealedFile.PREFIX + commitment));
+    /** The register then names this node as the only holder of {@code held}. */
+    private void removeFileOfHeld() {
+        link.holders.remove(ScriptedLink.ARCHIVE);
+        link.entries.put(held, entry());
+        volume.files.keySet().removeIf(name -> name.startsWith(SealedFile.PREFIX + held));
     }
 
     @Test
     void aFileThatIsDeclaredLostCostsNoOtherAndDeclaresNoLaterLoss() throws IOException {
         Hash stays = put();
-        removeFileOf(held);
+        removeFileOfHeld();
         String code = refusal().code();
 
         start(code);
@@ -253,14 +257,15 @@ class HolderStoreTest {
 
         assertThat(running.files().verify(stays)).isTrue();
         assertThat(declarations).isZero();
-        removeFileOf(stays);
+        held = stays;
+        removeFileOfHeld();
         assertThat(refusal(code)).hasMessageContaining("1 of the 2 files");
     }
 
     @Test
     void aHolderThatCanFetchAMissingFileStartsWithoutIt() throws IOException {
-        isOnlyHolder = false;
-        removeFileOf(held);
+        removeFileOfHeld();
+        link.holders.add(ScriptedLink.ARCHIVE);
 
         start();
 
@@ -269,10 +274,10 @@ class HolderStoreTest {
 
     @Test
     void aCrashAtAnyStepOfAnErasureIsNoLoss() throws IOException {
-        for (int steps = 0; steps < 14; steps++) {
+        for (int steps = 0; steps < 12; steps++) {
             Hash goes = put();
             volume.stepsLeft.set(steps);
-            catchThrowableOfType(IOException.class, () -> running.files().erase(List.of(goes)));
+            assertThatThrownBy(() -> running.files().erase(List.of(goes))).hasMessage("the power is off");
             volume.stepsLeft.set(Long.MAX_VALUE);
             start();
         }
@@ -341,7 +346,8 @@ class HolderStoreTest {
     @Test
     void theStoreOfAnotherNodeIsLeftAlone() {
         Map<String, byte[]> files = Map.copyOf(volume.files);
-        assertThatThrownBy(() -> HolderStore.open(setup(), note, Hash.ZERO, StoreMark.NONE, isOnlyHolder, () -> now))
+        assertThatThrownBy(() -> HolderStore.open(
+                        setup(), note, Hash.ZERO, StoreMark.NONE, lastCopies::isAnyMissingFrom, () -> now))
                 .hasMessageContaining("another node");
         assertThat(volume.files).isEqualTo(files);
     }

@@ -22,6 +22,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
@@ -127,6 +128,8 @@ final class ScriptedLink implements AttachmentLink {
             return (R) new ClassRules(1, 0, List.copyOf(holders), List.of(), List.of());
         } else if (query instanceof EntryOf wanted) {
             return (R) Optional.ofNullable(entries.get(wanted.commitment()));
+        } else if (query instanceof EntriesFrom from) {
+            return (R) entries.values().stream().skip(from.number()).toList();
         } else if (query instanceof DueFor) {
             return (R) List.of();
         }

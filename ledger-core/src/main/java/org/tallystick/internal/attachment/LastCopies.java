@@ -1,0 +1,40 @@
+package org.tallystick.internal.attachment;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+
+/** The attachments of which a node is the only holder, by its own copy of the register. */
+record LastCopies(AttachmentLink link, PublicKey self) {
+
+    /** Whether one of them is not among some files. Reads the whole register. */
+    boolean isAnyMissingFrom(Set<Hash> files) {
+        Map<DataClass, Boolean> heldAlone = new HashMap<>();
+        long next = 0;
+        List<Registration> page = link.hasRegister() ? link.query(new EntriesFrom(next)) : List.of();
+        while (!page.isEmpty()) {
+            for (Registration entry : page) {
+                boolean isMissing = entry.erasure().isEmpty() && !files.contains(entry.commitment());
+                if (isMissing && heldAlone.computeIfAbsent(entry.terms().dataClass(), this::isHeldAlone)) {
+                    return true;
+                }
+            }
+            next += page.size();
+            page = link.query(new EntriesFrom(next));
+        }
+        return false;
+    }
+
+    private boolean isHeldAlone(DataClass dataClass) {
+        ClassRules rules = link.query(new RulesOf(dataClass));
+        return rules.present().size() == 1 && rules.isHeldBy(self);
+    }
+}
