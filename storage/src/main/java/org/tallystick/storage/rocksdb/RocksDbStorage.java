@@ -66,10 +66,12 @@ public final class RocksDbStorage implements Storage {
 
     /**
      * The same storage, which does not take a directory that has disappeared for a new one. The first opening writes a small file.
-     * While that file exists and the database does not, opening fails as {@link StorageException.Kind#LOST}.
+     * While that file exists and the database does not, opening fails as {@link StorageException.Kind#LOST}. So it does for a copy of
+     * the database from before its last opening, but not for a restored backup.
      *
      * @param file outside the directory and its volume, such as beside the node's keys
-     * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, once
+     * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, or the copy is
+     *     opened, once
      */
     public RocksDbStorage witnessedBy(Path file, Set<String> declaredLosses) {
         StoreWitness noted = new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses));
@@ -158,10 +160,16 @@ public final class RocksDbStorage implements Storage {
     private LedgerStore open(Format expected, DirectoryLock lock) throws IOException {
         Path databaseDirectory = directory.resolve("db");
         Directories.requireDatabaseOrNothing(databaseDirectory);
+        if (witness.isPresent()) {
+            Interrupts.shield(() -> {
+                witness.get().requireLatestOrDeclared(databaseDirectory);
+                return null;
+            });
+        }
         Database database = Database.open(databaseDirectory, options, memory, expected);
         try {
             if (witness.isPresent()) {
-                witness.get().record();
+                witness.get().record(databaseDirectory);
             }
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);

@@ -1,11 +1,17 @@
 package org.tallystick.storage.rocksdb;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
@@ -13,33 +19,114 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.StorageException;
 
-/** A file that says that a store exists. Its random content gives the code for the loss of that one store. */
+/**
+ * A file that says that a store exists, and how often it has been opened. Its content gives the code for the loss of that one store.
+ *
+ * <p>The database has the same mark in a file of its own. That one is written first, so a crash never looks like a loss. A database
+ * without it has just been restored or made.
+ */
 record StoreWitness(Path file, Set<String> declaredLosses) {
-    /** Before an empty store is made. A declared loss removes the file, so the next store has another code. */
-    void requireNoneOrDeclared(Path store) throws IOException {
-        if (Files.notExists(file)) {
-            return;
+    private static final Logger LOG = LoggerFactory.getLogger(StoreWitness.class);
+    private static final String MARK_OF_DATABASE = "openings";
+
+    /** The random id of a store, and the number of its openings. As text it has a fixed length. */
+    private record Mark(String id, long openings) {
+        private static final Pattern TEXT = Pattern.compile("(\\p{XDigit}{32}) (\\p{XDigit}{16})");
+
+        static Mark random() {
+            return new Mark(HexFormat.of().formatHex(AesGcm.random(16)), 0);
         }
+
+        /** Empty if the file is absent or damaged. */
+        static Optional<Mark> read(Path file) throws IOException {
+            if (Files.notExists(file)) {
+                return Optional.empty();
+            }
+            return Optional.of(TEXT.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)))
+                    .filter(Matcher::matches)
+                    .map(text -> new Mark(text.group(1), HexFormat.fromHexDigitsToLong(text.group(2))));
+        }
+
+        boolean continues(Mark earlier) {
+            return id.equals(earlier.id) && openings >= earlier.openings;
+        }
+
+        Mark next() {
+            return new Mark(id, openings + 1);
+        }
+
+        byte[] toBytes() {
+            return (id + " " + HexFormat.of().toHexDigits(openings)).getBytes(StandardCharsets.US_ASCII);
+        }
+
+        /** In place, which keeps the file's owner and needs no new room. */
+        void writeTo(Path file) throws IOException {
+            byte[] content = toBytes();
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) { // "d": each write is durable
+                out.write(content);
+                out.setLength(content.length);
+            }
+        }
+    }
+
+    /** Before an empty store is made. */
+    void requireNoneOrDeclared(Path store) throws IOException {
+        if (!Files.notExists(file)) {
+            requireDeclared("this node has kept its ledger in " + store
+                    + ", but there is none now. Mount its volume, or restore a backup. To begin with an empty store");
+        }
+    }
+
+    /** Before a database is opened. A copy that was left beneath a mount point lacks later blocks and votes. */
+    void requireLatestOrDeclared(Path database) throws IOException {
+        Optional<Mark> noted = Mark.read(file);
+        Optional<Mark> found = Mark.read(database.resolve(MARK_OF_DATABASE));
+        if (noted.isPresent() && found.isPresent() && !found.get().continues(noted.get())) {
+            requireDeclared("the ledger in " + database.getParent()
+                    + " is an older copy, or not the one that this node last used. Mount its volume, or restore a backup."
+                    + " To go on with this one");
+        }
+    }
+
+    /** A declared loss removes the file, so the next store has another code. */
+    private void requireDeclared(String finding) throws IOException {
         String code = Sha256.hash(Files.readAllBytes(file)).toHex().substring(0, 12);
         if (!declaredLosses.contains(code)) {
             throw new StorageException(
                     StorageException.Kind.LOST,
-                    "this node has kept its ledger in " + store
-                            + ", but there is none now. Mount its volume, or restore a"
-                            + " backup. To begin with an empty store, start it with the setting declare-loss=" + code
+                    finding + ", start it with the setting declare-loss=" + code
                             + " (in Java: RocksDbStorage.witnessedBy)");
         }
         Files.delete(file);
     }
 
-    /** Once the store exists. */
-    void record() throws IOException {
-        if (Files.notExists(file)) {
-            byte[] content = HexFormat.of().formatHex(AesGcm.random(16)).getBytes(StandardCharsets.US_ASCII);
-            Interrupts.shield(() -> {
-                OwnerOnlyFile.create(file, content, JdkProvider.random());
-                return null;
-            });
+    /** Once the database is open. Makes every copy of it that exists now an older one. */
+    void record(Path database) throws IOException {
+        Interrupts.shield(() -> {
+            Path ofDatabase = database.resolve(MARK_OF_DATABASE);
+            if (Files.notExists(file)) {
+                Mark first = Mark.random();
+                first.writeTo(ofDatabase);
+                OwnerOnlyFile.create(file, first.toBytes(), JdkProvider.random());
+            } else {
+                countOpening(ofDatabase);
+            }
+            return null;
+        });
+    }
+
+    /** A disk that is full or read-only must not keep the right store from opening. */
+    private void countOpening(Path ofDatabase) {
+        try {
+            Optional<Mark> noted = Mark.read(file);
+            Mark next = Mark.read(ofDatabase)
+                    .or(() -> noted)
+                    .orElseGet(Mark::random)
+                    .next();
+            next.writeTo(ofDatabase);
+            next.writeTo(file);
+        } catch (IOException e) {
+            LOG.warn("cannot update {}, so an older copy of the ledger may go unnoticed: {}", file, e.toString());
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
@@ -27,10 +29,29 @@ class StoreWitnessTest {
     }
 
     private String refusedWithCode(String... declared) {
+        String code = codeOfRefusal(declared);
+        assertThat(home.resolve("store")).isEmptyDirectory();
+        return code;
+    }
+
+    private void mount(String from) throws IOException {
+        Files.move(home.resolve("store"), home.resolve("hidden by " + from));
+        Files.move(home.resolve(from), home.resolve("store"));
+    }
+
+    private void copyStore(String to) throws IOException {
+        Path store = home.resolve("store");
+        try (Stream<Path> files = Files.walk(store)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, home.resolve(to).resolve(store.relativize(file)));
+            }
+        }
+    }
+
+    private String codeOfRefusal(String... declared) {
         StorageException refusal = catchThrowableOfType(
                 StorageException.class, () -> storage(declared).open(Hash.ZERO, 1));
         assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST);
-        assertThat(home.resolve("store")).isEmptyDirectory();
         return refusal.getMessage().replaceFirst(".*declare-loss=(\\w+).*", "$1");
     }
 
@@ -43,6 +64,35 @@ class StoreWitnessTest {
         storage(code).open(Hash.ZERO, 1).close();
         unmount("second");
         assertThat(refusedWithCode(code)).isNotEqualTo(code);
+    }
+
+    @Test
+    void theStoreThatWasLeftBeneathAVolumeIsOpenedOnlyForItsCode() throws IOException {
+        storage().open(Hash.ZERO, 1).close();
+        copyStore("volume");
+        mount("volume");
+        storage().open(Hash.ZERO, 1).close();
+
+        mount("hidden by volume");
+        String code = codeOfRefusal();
+
+        storage(code).open(Hash.ZERO, 1).close();
+        storage().open(Hash.ZERO, 1).close();
+        mount("hidden by hidden by volume");
+        assertThat(codeOfRefusal(code)).isNotEqualTo(code);
+    }
+
+    @Test
+    void aRestoredStoreAndACrashBeforeTheWitnessIsWrittenAreNoLoss() throws IOException {
+        storage().open(Hash.ZERO, 1).close();
+        RocksDbStorage.at(home.resolve("restored")).open(Hash.ZERO, 1).close();
+        mount("restored");
+        byte[] before = Files.readAllBytes(home.resolve("witness"));
+        storage().open(Hash.ZERO, 1).close();
+
+        Files.write(home.resolve("witness"), before);
+
+        assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
     }
 
     @Test
