@@ -64,6 +64,13 @@ record PollStore(Kit kit, CodeSeeds seeds) {
         return draft;
     }
 
+    boolean isDropped(String poll) {
+        return kit.dossiers()
+                .find(draftId(poll), PollDraft.class)
+                .filter(draft -> draft.value().isDropped())
+                .isPresent();
+    }
+
     /** Empty unless this organisation has proposed the poll; another can take the id of a draft. */
     Optional<Head> head(String poll) {
         require(isId(poll), "NotFound");

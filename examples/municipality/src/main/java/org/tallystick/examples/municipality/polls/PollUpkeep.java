@@ -45,12 +45,16 @@ record PollUpkeep(PollStore store) {
         }
     }
 
-    /** Without a poll, a seed is needed as long as an order could adopt the roll. */
+    /**
+     * Without a poll, a seed is needed until its draft is dropped and no order can adopt the roll. A missing roll alone says
+     * nothing: the node may lack the last blocks.
+     */
     private boolean isNeeded(String poll) {
         return store.head(poll)
                 .map(head -> head.phase().isPreparing() || head.phase() == Phase.OPEN)
-                .orElseGet(() ->
-                        store.roll(poll).isPresent() || store.head(poll).isPresent()); // it may be proposed just now
+                .orElseGet(() -> !store.isDropped(poll)
+                        || store.roll(poll).isPresent()
+                        || store.head(poll).isPresent()); // it may be proposed just now
     }
 
     private void report(String poll, Clerk clerk) {

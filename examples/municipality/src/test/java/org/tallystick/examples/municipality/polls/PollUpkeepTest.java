@@ -79,4 +79,16 @@ class PollUpkeepTest {
         desk.service.runTasks();
         assertThat(desk.follow(poll).codesDestroyed()).isEmpty();
     }
+
+    /** As on a node that was restored from a backup, and still lacks the last few blocks. */
+    @Test
+    void aSeedStaysWhileTheNodeDoesNotKnowItsRoll() {
+        String drafted = desk.draft(3);
+        desk.seeds.make(drafted);
+        desk.seeds.make("Unknown");
+
+        desk.service.runTasks();
+
+        assertThat(desk.seeds.polls()).containsExactlyInAnyOrder(drafted, "Unknown");
+    }
 }
