@@ -169,6 +169,11 @@ final class PollDuty extends ServiceTask {
         return warnings;
     }
 
+    /** Whether its organisation's consent named this trustee at the last step. */
+    boolean isServed() {
+        return served.isPresent();
+    }
+
     boolean isOver() {
         return isOver;
     }

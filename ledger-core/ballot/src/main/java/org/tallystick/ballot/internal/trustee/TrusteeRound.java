@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -13,12 +14,18 @@ import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.internal.runtime.ServiceTask;
 
-/** Takes one step for each poll that is unfinished or has left a seed. A poll that fails holds up no other. */
+/**
+ * Takes one step for each poll that is unfinished or has left a seed. A poll that fails holds up no other.
+ *
+ * <p>Any organiser can propose polls, so those with the trustee's consent go first. While these have work, the others are read
+ * only once in as many steps as there are polls.
+ */
 public final class TrusteeRound extends ServiceTask {
     private final Poll contract = new Poll();
     private final Map<String, PollDuty> duties = new ConcurrentSkipListMap<>();
     private final TrusteeLedger ledger;
     private final Path seeds;
+    private int stepsSinceSurvey;
 
     public TrusteeRound(TrusteeLedger ledger, Path seeds) {
         super(ledger::now);
@@ -31,18 +38,36 @@ public final class TrusteeRound extends ServiceTask {
         if (!ledger.isReady()) {
             return false;
         }
-        List<String> polls = unfinished();
-        polls.addAll(SeedFiles.pollsIn(seeds));
-        duties.keySet().retainAll(polls);
-        for (String poll : polls) {
-            duties.computeIfAbsent(poll, id -> new PollDuty(ledger, contract, id, new SeedFiles(seeds, id)));
-        }
-        boolean hasMoved = false;
-        for (PollDuty duty : duties.values()) {
-            hasMoved |= duty.attempt();
+        List<PollDuty> served =
+                duties.values().stream().filter(PollDuty::isServed).toList();
+        boolean hasMoved = attemptEach(served);
+        stepsSinceSurvey++;
+        if (!hasMoved || stepsSinceSurvey >= duties.size()) {
+            survey();
+            hasMoved |= attemptEach(duties.values().stream()
+                    .filter(duty -> !served.contains(duty))
+                    .toList());
         }
         duties.values().removeIf(PollDuty::isOver);
         return hasMoved;
+    }
+
+    private static boolean attemptEach(List<PollDuty> some) throws InterruptedException {
+        boolean hasMoved = false;
+        for (PollDuty duty : some) {
+            hasMoved |= duty.attempt();
+        }
+        return hasMoved;
+    }
+
+    private void survey() throws IOException, InterruptedException {
+        List<String> polls = unfinished();
+        polls.addAll(SeedFiles.pollsIn(seeds));
+        duties.keySet().retainAll(new HashSet<>(polls));
+        for (String poll : polls) {
+            duties.computeIfAbsent(poll, id -> new PollDuty(ledger, contract, id, new SeedFiles(seeds, id)));
+        }
+        stepsSinceSurvey = 0;
     }
 
     private List<String> unfinished() throws InterruptedException {

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.PollRecords.Withdraw;
 
 class TrusteeRoundTest {
@@ -42,5 +46,36 @@ class TrusteeRoundTest {
 
         assertThat(trustee.warnings()).contains("poll Another", "no such poll");
         assertThat(foreign).exists();
+    }
+
+    @Test
+    void pollsWithoutItsConsentAreNotReadBetweenTheStepsOfItsOwn(@TempDir Path directory) throws Exception {
+        List<String> foreign = List.of("ForeignVote2222", "ForeignVote3333", "ForeignVote4444");
+        for (String id : foreign) {
+            PollDraft draft = new PollDraft();
+            draft.id = id;
+            draft.voters = draft.minTurnout;
+            new PollBench(poll.bench, draft).reach(Phase.PROPOSED);
+        }
+        List<BenchTrustee> others = BenchTrustee.allOf(poll, directory).subList(1, poll.draft.trustees);
+        List<String> read = new ArrayList<>();
+        trustee.restart();
+        trustee.lie = (query, answer) -> {
+            if (query instanceof TermsOf terms && foreign.contains(terms.poll())) {
+                read.add(terms.poll());
+            }
+            return answer;
+        };
+
+        for (int step = 0; step < 2; step++) {
+            for (BenchTrustee other : others) {
+                other.step();
+            }
+            assertThat(trustee.step()).isTrue();
+        }
+        assertThat(read).isEqualTo(foreign);
+
+        assertThat(trustee.step()).isFalse();
+        assertThat(read).hasSize(2 * foreign.size());
     }
 }
