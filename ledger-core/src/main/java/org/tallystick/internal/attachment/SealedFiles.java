@@ -310,8 +310,9 @@ public final class SealedFiles {
         if (spoiled.isEmpty()) {
             return;
         }
-        witness.keepsOnly(held.size());
+        witness.requireVolume();
         try {
+            witness.keepsOnly(held.size());
             ring.renew(spoiled);
         } finally {
             store.delete(strays); // also on a full disk, where it makes room for the keys

@@ -274,8 +274,11 @@ class HolderStoreTest {
 
     @Test
     void aCrashAtAnyStepOfAnErasureIsNoLoss() throws IOException {
+        link.holders.remove(ScriptedLink.ARCHIVE);
         for (int steps = 0; steps < 12; steps++) {
             Hash goes = put();
+            held = goes;
+            link.entries.put(goes, entry());
             volume.stepsLeft.set(steps);
             assertThatThrownBy(() -> running.files().erase(List.of(goes))).hasMessage("the power is off");
             volume.stepsLeft.set(Long.MAX_VALUE);

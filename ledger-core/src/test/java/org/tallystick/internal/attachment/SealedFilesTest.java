@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 class SealedFilesTest {
@@ -173,6 +175,63 @@ class SealedFilesTest {
                     new Chunk(plain.length, Arrays.copyOf(plain, i)))) {
                 assertThatThrownBy(() -> read(index -> lie, commitment)).isInstanceOf(IOException.class);
             }
+        }
+    }
+
+    @Test
+    void anErasureMakesRoomOnAFullDiskThatCannotEvenOverwrite() throws IOException {
+        CopyOnWriteDisk volume = new CopyOnWriteDisk();
+        SealedFiles files = new SealedFiles(volume, disk, volume.open());
+        Hash goes = put(files, new byte[100]);
+        volume.isFull = true;
+
+        assertThatThrownBy(() -> files.erase(List.of(goes))).hasMessageContaining("no space");
+        files.erase(List.of(goes));
+
+        assertThat(disk.files.keySet()).noneMatch(name -> name.startsWith(SealedFile.PREFIX));
+    }
+
+    /** As ZFS or Btrfs: when it is full, it takes no write until a file is deleted. */
+    private final class CopyOnWriteDisk implements AttachmentStore {
+        private boolean isFull;
+
+        @Override
+        public Map<String, Long> open() {
+            return disk.open();
+        }
+
+        @Override
+        public long freeBytes() {
+            return disk.freeBytes();
+        }
+
+        @Override
+        public void put(FileContent content) throws IOException {
+            requireRoom();
+            disk.put(content);
+        }
+
+        @Override
+        public void write(String name, long position, byte[] bytes) throws IOException {
+            requireRoom();
+            disk.write(name, position, bytes);
+        }
+
+        private void requireRoom() throws IOException {
+            if (isFull) {
+                throw new IOException("no space left");
+            }
+        }
+
+        @Override
+        public byte[] read(String name, long position, int length) throws IOException {
+            return disk.read(name, position, length);
+        }
+
+        @Override
+        public void delete(Collection<String> names) throws IOException {
+            disk.delete(names);
+            isFull &= names.isEmpty();
         }
     }
 }
