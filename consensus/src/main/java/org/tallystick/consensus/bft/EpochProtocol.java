@@ -298,7 +298,11 @@ final class EpochProtocol {
         String leader = core.committee().name(core.committee().leader(views.current()));
         return switch (core.role()) {
             case CONFIRMING -> "other validators have not confirmed yet that they hold no later vote of it";
-            case LOST_JOURNAL -> "its record of earlier votes is incomplete";
+            case LOST_JOURNAL ->
+                core.committee().size() > 1
+                        ? "its record of earlier votes is incomplete"
+                        : "its record of earlier votes is incomplete, and the ledger may have gone on beyond its blocks."
+                                + " If it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
             default ->
                 views.hasUnfinal()
                         ? "view " + views.current() + ", led by " + leader + "; the block of view "

@@ -98,7 +98,7 @@ class DirectoryMistakesTest extends Terminal {
                     .atMost(Duration.ofSeconds(60))
                     .until(restored::health, now -> !(now instanceof Health.Starting));
 
-            assertThat(health.describe()).contains("This validator does not vote");
+            assertThat(health.describe()).contains("This validator does not vote", "only validator again");
         }
     }
 
