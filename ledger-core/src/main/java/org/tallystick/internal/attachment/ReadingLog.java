@@ -56,6 +56,9 @@ final class ReadingLog {
     /** An organisation whose files have filled its share of the volume can still read this often a day. */
     static final int ASSURED_LINES_A_DAY = 1_000;
 
+    /** The lines for each person once those of an organisation have used most of their share of a day. */
+    private static final int LAST_LINES_OF_A_PERSON = 100;
+
     private static final String DAY_PREFIX = "log-";
     private static final Pattern DAY_FILE = Pattern.compile(DAY_PREFIX + "[0-9]{1,9}");
     private static final String INDEX = "log-index";
@@ -78,6 +81,8 @@ final class ReadingLog {
     /** Persons who read their own data share apart from an organisation's staff. */
     private record Share(String organisation, boolean ofSubjects) {}
 
+    private record Person(String organisation, AccountId account) {}
+
     /** A reading of an attachment that has yet to be looked at. */
     private record Link(Hash commitment, Place place) {}
 
@@ -90,6 +95,7 @@ final class ReadingLog {
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<Access, Instant> recent = new LinkedHashMap<>();
     private final Map<Share, Long> linesByShare = new HashMap<>(); // since the start, on one day
+    private final Map<Person, Integer> lastLinesByPerson = new HashMap<>(); // the same
     private long dayOfShares;
     private volatile long since; // in Unix milliseconds
     private boolean begun;
@@ -174,7 +180,7 @@ final class ReadingLog {
         long day = Math.max(AttachmentsContract.dayOf(now), closed + 1);
         long count = linesOf(day);
         Share share = new Share(payer, isSubject);
-        requireRoom(share, day);
+        requireRoom(share, reader, day);
         Hash salt = SaltSource.SECURE.next();
         append(new Place(day, count), new Reading(entry.commitment(), reader, now, salt, purpose), payer);
         linesByShare.merge(share, 1L, Long::sum);
@@ -196,9 +202,10 @@ final class ReadingLog {
         }
     }
 
-    private void requireRoom(Share share, long day) throws IOException {
+    private void requireRoom(Share share, AccountId reader, long day) throws IOException {
         if (day != dayOfShares) {
             linesByShare.clear();
+            lastLinesByPerson.clear();
             dayOfShares = day;
         }
         long used = linesByShare.getOrDefault(share, 0L);
@@ -210,6 +217,17 @@ final class ReadingLog {
         if (used >= ASSURED_LINES_A_DAY) {
             shares.requireRoom(share.organisation(), 0, StoredLine.SIZE);
         }
+        if (share.ofSubjects() && 2 * used >= free) {
+            takeOneOfTheLastLines(new Person(share.organisation(), reader));
+        }
+    }
+
+    /** Any account that deposits is a subject, and could otherwise keep all other persons from reading their own data. */
+    private void takeOneOfTheLastLines(Person person) throws IOException {
+        if (lastLinesByPerson.getOrDefault(person, 0) >= LAST_LINES_OF_A_PERSON) {
+            throw new IOException("this reader has used up its share of this node's log of readings for today");
+        }
+        lastLinesByPerson.merge(person, 1, Integer::sum);
     }
 
     private void append(Place place, Reading reading, String payer) throws IOException {

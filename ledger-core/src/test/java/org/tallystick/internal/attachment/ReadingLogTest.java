@@ -46,11 +46,19 @@ class ReadingLogTest {
     }
 
     private void read(Hash commitment, String purpose, String payer) throws IOException {
-        AccountId subject = new AccountId(Hash.ZERO);
+        log.add(entry(commitment, new AccountId(Hash.ZERO)), new AccountId(OTHER), purpose, payer);
+    }
+
+    private void readOwn(String person, int attachments) throws IOException {
+        AccountId subject = new AccountId(Sha256.hash(Bytes.utf8(person)));
+        for (int number = 0; number < attachments; number++) {
+            log.add(entry(Sha256.hash(Bytes.utf8(person + number)), subject), subject, "", "town");
+        }
+    }
+
+    private Registration entry(Hash commitment, AccountId subject) {
         DepositTerms terms = new DepositTerms("Bill", new DataClass("a", "b"), subject, subject, Optional.empty(), now);
-        Registration entry = new Registration(
-                commitment, terms, START, now, List.of(), Optional.empty(), Optional.empty(), List.of());
-        log.add(entry, new AccountId(OTHER), purpose, payer);
+        return new Registration(commitment, terms, START, now, List.of(), Optional.empty(), Optional.empty(), List.of());
     }
 
     private void flood(int lines) throws IOException {
@@ -90,6 +98,18 @@ class ReadingLogTest {
         log.removeOld(now.plus(Duration.ofDays(731)));
         shares.requireRoom("hostile", 0, 150_000);
         assertThat(purposes(BILL, OTHER)).containsExactly("assessment", "an assured one");
+    }
+
+    @Test
+    void onePersonWhoReadsWithoutEndLeavesLinesToTheOthers() throws IOException {
+        Map<String, Long> found = volume.open();
+        log = new ReadingLog(volume, found, new StoreWitness(volume, found, WitnessNote.NONE), shares, 900, () -> now);
+        assertThatThrownBy(() -> readOwn("greedy", 900)).hasMessageContaining("used up");
+
+        readOwn("modest", 20);
+
+        nextDay();
+        readOwn("greedy", 300);
     }
 
     @Test
