@@ -20,6 +20,7 @@ import org.tallystick.model.Bytes;
 /** Terms that a test can change before it proposes them. At first a referendum with five codes, for three of four trustees. */
 public final class PollDraft {
     public String id = "Referendum2345";
+    public String organiser = PollBench.ORGANISER.scope();
     public List<QuestionTerms> questions = List.of(new QuestionTerms("A bridge?", 1, 1, true, Optional.empty()));
     public List<Option> options = List.of(new Option(0, "Yes", Amount.ZERO), new Option(0, "No", Amount.ZERO));
     public String description = "About the \"bridge\" in Fryslân";
@@ -76,7 +77,7 @@ public final class PollDraft {
         Instant closes = opens.plus(Duration.ofDays(7));
         return new Terms(
                 id,
-                PollBench.ORGANISER.scope(),
+                organiser,
                 "Bridge",
                 description,
                 questions,

@@ -3,12 +3,14 @@ package org.tallystick.ballot.internal.relay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -48,6 +50,7 @@ import org.tallystick.model.SafeText;
  *
  * <p>Credentials are public, so nothing is held against one before its signature has passed. After that it has one place in the
  * queue, and {@link #MAX_FALSE_BALLOTS} tries. So a stranger costs one signature check a request, and a voter a few checks of proofs.
+ * An organiser has all codes of its poll, so organisations take turns at the proofs, and a full queue still has a few places for each.
  */
 public final class BallotIntake {
     /** The signed ballots of one credential whose proofs may fail. The page never makes one. */
@@ -58,6 +61,9 @@ public final class BallotIntake {
 
     private static final Duration WARNING_TIME = Duration.ofMinutes(1);
     private static final int MAX_POLLS = 32;
+
+    /** The spare places are for this many organisations. */
+    private static final int PARTS_OF_SPARE_PLACES = 16;
 
     private final PollQueries ledger;
     private final InstantSource clock;
@@ -71,12 +77,18 @@ public final class BallotIntake {
     private final Map<VoterId, Integer> falseBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<String, Setback> setbackByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, Waiting> underWay = new HashMap<>();
+    private final Map<String, Queue<Runnable>> checksByOrganisation = new LinkedHashMap<>(); // in the order of turns
     private boolean closed;
 
     /** What never changes about a poll once its election is fixed. */
-    private record Rules(BallotBox box, int ballotSize, Instant opens, String organiser) {}
+    private record Rules(BallotBox box, int ballotSize, Instant opens, String organiser) {
+        /** A role covers any number of narrower scopes, so only the first name counts. */
+        String organisation() {
+            return organiser.split("/", 2)[0];
+        }
+    }
 
-    private record Waiting(Bytes ballot, CompletableFuture<Verdict> verdict) {}
+    private record Waiting(Bytes ballot, String organisation, CompletableFuture<Verdict> verdict) {}
 
     /** The last time that the ledger did not take a valid ballot. */
     private record Setback(Instant at, Verdict verdict, String cause) {
@@ -87,7 +99,7 @@ public final class BallotIntake {
 
     /**
      * @param quotas those that pay for ballots, with their use; none on a ledger without organisations
-     * @param maxUnderWay the most ballots that wait for their proofs or for the ledger
+     * @param maxUnderWay the most ballots that wait for their proofs or for the ledger; there are as many spare places
      * @param submit completes when the call is final, with the reason if it has reverted; fails if that is not known
      */
     public BallotIntake(
@@ -165,30 +177,58 @@ public final class BallotIntake {
 
     private CompletableFuture<Verdict> enqueue(Cast cast, Rules rules) {
         VoterId voter = new VoterId(cast.poll(), Election.credential(cast.ballot()));
-        Waiting waiting = new Waiting(cast.ballot(), new CompletableFuture<>());
+        Waiting waiting = new Waiting(cast.ballot(), rules.organisation(), new CompletableFuture<>());
         Instant now = clock.instant();
         synchronized (this) {
             Waiting earlier = underWay.get(voter);
             if (earlier != null && earlier.ballot().equals(cast.ballot())) {
                 return earlier.verdict();
             }
-            Optional<Verdict> refusal = refusalOf(voter, now);
+            Optional<Verdict> refusal = refusalOf(voter, waiting.organisation(), now);
             if (refusal.isPresent()) {
                 return CompletableFuture.completedFuture(refusal.get());
             }
             underWay.put(voter, waiting);
         }
-        CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, rules, waiting), proofThread)
+        Executor inTurn = check -> queueCheck(waiting.organisation(), check);
+        CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, rules, waiting), inTurn)
                 .thenCompose(verdict -> verdict)
                 .exceptionally(failure -> verdictAfterFailure(cast.poll(), failure))
                 .whenComplete((verdict, fault) -> finish(voter, waiting, fault == null ? verdict : Verdict.BUSY));
         return waiting.verdict();
     }
 
-    private synchronized Optional<Verdict> refusalOf(VoterId voter, Instant now) {
+    private void queueCheck(String organisation, Runnable check) {
+        synchronized (this) {
+            checksByOrganisation
+                    .computeIfAbsent(organisation, absent -> new ArrayDeque<>())
+                    .add(check);
+        }
+        proofThread.execute(() -> nextCheck().run());
+    }
+
+    private synchronized Runnable nextCheck() {
+        String organisation = checksByOrganisation.keySet().iterator().next();
+        Queue<Runnable> checks = checksByOrganisation.remove(organisation);
+        Runnable next = checks.remove();
+        if (!checks.isEmpty()) {
+            checksByOrganisation.put(organisation, checks);
+        }
+        return next;
+    }
+
+    private synchronized boolean hasPlaceFor(String organisation) {
+        long taken = underWay.values().stream()
+                .filter(waiting -> waiting.organisation().equals(organisation))
+                .count();
+        boolean mayTakeSpare = taken * PARTS_OF_SPARE_PLACES < maxUnderWay;
+        return underWay.size() < (mayTakeSpare ? 2 * maxUnderWay : maxUnderWay);
+    }
+
+    private synchronized Optional<Verdict> refusalOf(VoterId voter, String organisation, Instant now) {
         if (falseBallots.getOrDefault(voter, 0) >= MAX_FALSE_BALLOTS) {
             return Optional.of(Verdict.TOO_MANY_TRIES);
-        } else if (closed || underWay.containsKey(voter) || underWay.size() >= maxUnderWay) {
+        } else if (closed || underWay.containsKey(voter) || !hasPlaceFor(organisation)) {
             return Optional.of(Verdict.BUSY);
         }
         return Optional.ofNullable(setbackByPoll.get(voter.poll()))

@@ -26,6 +26,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.AlreadyUsed;
 import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -215,6 +216,32 @@ class BallotIntakeTest {
         assertThat(waiting).allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.BUSY));
         assertRefusedCheaply(poll.ballot(3, 0), Verdict.BUSY);
         assertThat(submitted).isEmpty();
+    }
+
+    @Test
+    void anOrganiserThatFillsTheQueueLeavesOthersAPlaceAndTheNextTurn() throws ContractRevert {
+        PollDraft draft = new PollDraft();
+        draft.id = "Another3456789";
+        draft.organiser = "town-2/polls";
+        poll.bench.grant(PollBench.ORGANISER.account(), Poll.ORGANISER, "town-2");
+        PollBench hostile = new PollBench(poll.bench, draft).reach(Phase.OPEN);
+        now = poll.bench.now();
+        List<CompletableFuture<Verdict>> flood = new ArrayList<>();
+        for (int voter = 0; voter <= ROOM; voter++) { // false proofs cost no quota
+            Bytes twoChoices = hostile.maker().encrypt(PollDraft.code(voter), List.of(List.of(0, 1, 1)));
+            flood.add(intake.cast(hostile.id, twoChoices));
+        }
+        assertThat(flood.get(ROOM)).isCompletedWithValue(Verdict.BUSY);
+
+        CompletableFuture<Verdict> honest = intake.cast(poll.id, poll.ballot(1, 0));
+        assertThat(honest).isNotDone();
+        proofChecks.remove().run();
+        proofChecks.remove().run();
+
+        assertThat(honest).isCompletedWithValue(Verdict.RECORDED);
+        runProofChecks();
+        assertThat(flood.subList(0, ROOM))
+                .allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.FALSE_PROOF));
     }
 
     private void assertRefusedCheaply(Bytes ballot, Verdict expected) {
