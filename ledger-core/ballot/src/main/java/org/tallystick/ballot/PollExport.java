@@ -96,4 +96,9 @@ public final class PollExport {
     public InputStream open() {
         return new RecordStream(ledger, poll, maxEvents);
     }
+
+    /** About the bytes of memory that each stream of {@link #open} keeps: up to 300 KB, by the poll's questions. */
+    public long heapBytes() {
+        return RecordStream.heapBytes(poll);
+    }
 }

@@ -58,7 +58,8 @@ class ReadingLogTest {
 
     private Registration entry(Hash commitment, AccountId subject) {
         DepositTerms terms = new DepositTerms("Bill", new DataClass("a", "b"), subject, subject, Optional.empty(), now);
-        return new Registration(commitment, terms, START, now, List.of(), Optional.empty(), Optional.empty(), List.of());
+        return new Registration(
+                commitment, terms, START, now, List.of(), Optional.empty(), Optional.empty(), List.of());
     }
 
     private void flood(int lines) throws IOException {

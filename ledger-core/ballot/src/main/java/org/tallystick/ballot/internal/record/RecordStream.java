@@ -11,6 +11,7 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
@@ -22,6 +23,9 @@ import org.tallystick.model.LedgerException;
 public final class RecordStream extends InputStream {
     /** A credential in the list's JSON: its digits, two quotes, and the comma or bracket before it. */
     private static final int BYTES_PER_CREDENTIAL = 64 + 3;
+
+    /** How much larger a ballot is as JSON, about. */
+    private static final int JSON_BYTES_PER_BYTE = 2;
 
     private final LedgerRecord record;
     private final Head head;
@@ -47,6 +51,14 @@ public final class RecordStream extends InputStream {
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot be written", e);
         }
+    }
+
+    /** About what a stream keeps: the election as JSON and as terms, and a batch or a ballot as JSON, which is buffered twice. */
+    public static long heapBytes(Overview poll) {
+        long ofElection = poll.election().orElseThrow().json().size();
+        long ofBallot =
+                (long) JSON_BYTES_PER_BYTE * Election.ballotSize(poll.terms().asked());
+        return 2 * (ofElection + ofBallot + BYTES_PER_CREDENTIAL * Poll.BATCH_SIZE);
     }
 
     @Override

@@ -297,11 +297,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     public void sendProblem(HttpProblem problem) {
         GatewayPayer payer = payer();
         lease.settle();
+        dropRequest(); // its reply may be a large answer that has found no memory
+        try {
+            sendProblem(problem, payer);
+        } catch (HttpProblem noMemory) {
+            sendProblem(noMemory, payer);
+        }
+    }
+
+    /** A problem can quote its request, so a large one needs memory as any answer does. */
+    private void sendProblem(HttpProblem problem, GatewayPayer payer) {
+        HttpAnswer answer = problem.answer();
+        lease.holdBytes(answer.body().size());
         services.places().countRefusal(payer, problem);
         if (problem.status() == HttpStatus.TOO_MANY_REQUESTS || !site.budgets().allows(payer)) {
-            writeLate(problem.answer());
+            writeLate(answer);
         } else {
-            write(problem.answer());
+            write(answer);
         }
     }
 
@@ -323,6 +335,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     /** Each piece has the time of a whole answer, so a slow line gets through and a stalled one does not. */
     private void beginDownload(IncomingRequest incoming, Download download) {
         lease.settle();
+        lease.holdBytes(download.heapBytes()); // first, since only the end of a connection frees a stream's place
         lease.holdStream();
         writer.beginStream(incoming.head(), download.mediaType(), download.headers());
         AdmittedRequest admitted = incoming.admitted().orElseThrow();
@@ -383,16 +396,20 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     /** The request keeps its reply, which is an answer or a forwarded body. So that memory counts until now. */
     private void forgetRequest() {
         lease.releaseBytes();
-        request.ifPresent(incoming -> {
-            incoming.dropBody();
-            incoming.progress().end();
-        });
+        dropRequest();
         exchange.ifPresent(ForwardedExchange::cancel);
         exchange = Optional.empty();
         site = services.router().front();
         head = Optional.empty();
-        request = Optional.empty();
         delayedAnswer = Optional.empty();
+    }
+
+    private void dropRequest() {
+        request.ifPresent(incoming -> {
+            incoming.dropBody();
+            incoming.progress().end();
+        });
+        request = Optional.empty();
     }
 
     // Deadlines and the end

@@ -11,8 +11,9 @@ import org.tallystick.model.Bytes;
  *
  * @param fileName letters, digits and points
  * @param content is read on one thread at a time, and holds nothing that needs closing
+ * @param heapBytes about what the content keeps in memory while it is read
  */
-public record Download(String fileName, String mediaType, InputStream content) implements GatewayReply {
+public record Download(String fileName, String mediaType, InputStream content, long heapBytes) implements GatewayReply {
     /** The place of a connection covers this much memory. */
     private static final int PIECE_BYTES = 16 << 10;
 

@@ -189,7 +189,7 @@ public final class RelayRoutes {
                 .number("ballots", 0, Poll.MAX_CREDENTIALS)
                 .map(count -> whole.upTo(count.intValue()))
                 .orElse(whole);
-        return new Download(poll + ".bel", TAR, wanted.open());
+        return new Download(poll + ".bel", TAR, wanted.open(), wanted.heapBytes());
     }
 
     private String knownPoll(RequestParameters parameters) {

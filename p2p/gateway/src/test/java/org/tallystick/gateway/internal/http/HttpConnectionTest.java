@@ -11,8 +11,11 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.SequenceInputStream;
+import java.lang.ref.WeakReference;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +32,8 @@ import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.Readers;
 import org.tallystick.gateway.internal.reply.Download;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.routes.PageFiles;
 import org.tallystick.gateway.internal.routes.Route;
@@ -37,8 +42,10 @@ import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** One connection with its whole pipeline, on a channel without a socket and with a clock that the test moves. */
@@ -46,15 +53,17 @@ class HttpConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MOMENT = Duration.ofMillis(1);
+    private static final InetAddress PEER = NetUtil.createInetAddressFromIpAddressString("192.0.2.1");
     private static final int LARGE = 20_000;
     private static final int MAX_TRANSACTION_BYTES = 10_000;
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
     private final GatewayPlaces places = new GatewayPlaces(GatewayLimits.DEFAULT, runtime::nanoTime);
+    private final List<WeakReference<HttpAnswer>> largeAnswers = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final HttpConnection connection = new ConnectionPipeline(services(), Optional.empty(), runtime)
-            .attach(channel, NetUtil.createInetAddressFromIpAddressString("192.0.2.1"));
+    private final HttpConnection connection =
+            new ConnectionPipeline(services(), Optional.empty(), runtime).attach(channel, PEER);
 
     /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
     private ConnectionServices services() {
@@ -87,7 +96,7 @@ class HttpConnectionTest {
         }
     }
 
-    private static List<Route> routes() {
+    private List<Route> routes() {
         AnswerFormat json = new AnswerFormat(MediaTypes.JSON, Object.class);
         return List.of(
                 open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
@@ -98,6 +107,10 @@ class HttpConnectionTest {
                 ofRelay(Route.get("/relay/large")).answerJson(Object.class, request -> "x".repeat(LARGE)),
                 ofRelay(Route.get("/relay/file")).answerLater(json, request -> download(InputStream.nullInputStream())),
                 ofRelay(Route.get("/relay/broken")).answerLater(json, request -> download(new PipedInputStream())),
+                open(Route.get("/large")).answerLater(json, request -> largeAnswer()),
+                open(Route.get("/echo")).answerJson(Object.class, request -> {
+                    throw HttpProblem.notFound("x".repeat(LARGE));
+                }),
                 open(Route.get("/hang")).answerLater(json, request -> new CompletableFuture<>()),
                 open(Route.get("/pending")).answerLater(json, request -> {
                     request.progress().setTransaction(Hash.ZERO);
@@ -113,11 +126,22 @@ class HttpConnectionTest {
         return route.id("test").access(RouteAccess.OPEN).on(RouteWorker.BALLOTS);
     }
 
+    private CompletableFuture<HttpAnswer> largeAnswer() {
+        HttpAnswer answer = HttpAnswer.ok(MediaTypes.BINARY, Bytes.wrap(new byte[LARGE]));
+        largeAnswers.add(new WeakReference<>(answer));
+        return CompletableFuture.completedFuture(answer);
+    }
+
+    /** Lets another connection of the same client take all memory. */
+    private void fillMemory() {
+        places.open(GatewayPayer.of(PEER), () -> {}).holdBytes(32 << 20);
+    }
+
     /** A file of more than one piece, and then whatever its end gives. */
     private static CompletableFuture<Download> download(InputStream end) {
         InputStream beginning = new ByteArrayInputStream("#".repeat(LARGE).getBytes(StandardCharsets.UTF_8));
         return CompletableFuture.completedFuture(
-                new Download("a.bel", MediaTypes.BINARY, new SequenceInputStream(beginning, end)));
+                new Download("a.bel", MediaTypes.BINARY, new SequenceInputStream(beginning, end), LARGE));
     }
 
     /** Sends bytes, and returns what the gateway writes until all of a long answer's steps have run. */
@@ -248,6 +272,32 @@ class HttpConnectionTest {
     }
 
     @Test
+    void aLargeProblemCountsAsMemory() {
+        assertThat(sendAndDrain(head("GET /echo") + head("GET /health"))).startsWith("HTTP/1.1 404");
+
+        assertThat(placesInUse("bytes")).isGreaterThan(LARGE);
+    }
+
+    @Test
+    void aLargeProblemThatFindsNoMemoryIsNotSent() {
+        fillMemory();
+
+        assertThat(sendAndDrain(head("GET /echo"))).startsWith("HTTP/1.1 503").hasSizeLessThan(1_000);
+        assertThat(send(head("GET /health"))).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void anAnswerThatFindsNoMemoryIsNotKept() {
+        fillMemory();
+
+        assertThat(sendAndDrain(head("GET /large") + head("GET /health"))).startsWith("HTTP/1.1 503");
+
+        System.gc();
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(largeAnswers).singleElement().matches(answer -> answer.refersTo(null), "is collected");
+    }
+
+    @Test
     void onlyAPostHasABody() {
         assertThat(send(head("GET /health", "Content-Length: 1") + "x")).startsWith("HTTP/1.1 400");
     }
@@ -305,6 +355,14 @@ class HttpConnectionTest {
         assertThat(answer).contains("filename=\"a.bel\"").endsWith("\r\n0\r\n\r\n");
         assertThat(answer.chars().filter(character -> character == '#')).hasSize(LARGE);
         assertThat(channel.isOpen()).isFalse();
+        assertThat(placesInUse("streams")).isZero();
+    }
+
+    @Test
+    void aDownloadNeedsMemoryForWhatItsContentKeeps() {
+        fillMemory();
+
+        assertThat(sendAndDrain(head("GET /relay/file"))).startsWith("HTTP/1.1 503");
         assertThat(placesInUse("streams")).isZero();
     }
 
