@@ -1,5 +1,8 @@
 package org.tallystick.p2p;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
@@ -8,25 +11,36 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.model.NodeId;
 
 /**
  * The addresses at which a ledger looks for peers: those given, all that a given name has, and a bounded number learned from peers. I/O
  * thread only, except for {@link #attempts}.
+ *
+ * <p>Nodes share the room for learned addresses, since one node can answer at any number of them.
  */
 final class AddressBook {
     private static final int MAX_ATTEMPTS = 32;
 
+    /** A validator with no more addresses than this keeps them all, also while they fail. */
+    private static final int MAX_KEPT_OF_A_VALIDATOR = 4;
+
     private final int maxLearned;
+    private final Predicate<NodeId> essential;
     private final Consumer<Entry> onForgotten;
     private final Map<InetSocketAddress, Entry> entries = new ConcurrentHashMap<>();
 
-    AddressBook(int maxLearned, Consumer<Entry> onForgotten) {
+    AddressBook(int maxLearned, Predicate<NodeId> essential, Consumer<Entry> onForgotten) {
+        this.essential = essential;
         this.onForgotten = onForgotten;
         this.maxLearned = maxLearned;
     }
@@ -46,7 +60,7 @@ final class AddressBook {
             entry.source = entry.source == null ? name : entry.source;
             found.add(entry);
         }
-        makeRoomFor(0);
+        makeRoomFor(0, Optional.empty());
         return found;
     }
 
@@ -72,10 +86,13 @@ final class AddressBook {
         return entries.get(address);
     }
 
-    /** The entry of an address, new or old; null when there is no room for another. */
-    Entry learn(String host, int port) {
+    /** The entry of an address that a peer has named, new or old; null when there is no room for another of that peer. */
+    Entry learn(String host, int port, NodeId namedBy) {
         InetSocketAddress address = address(host, port);
-        return entries.containsKey(address) || makeRoomFor(1) ? entries.computeIfAbsent(address, Entry::new) : null;
+        if (!entries.containsKey(address) && makeRoomFor(1, Optional.of(namedBy))) {
+            entries.computeIfAbsent(address, Entry::new).namedBy = namedBy;
+        }
+        return entries.get(address);
     }
 
     void forget(Entry entry) {
@@ -88,17 +105,37 @@ final class AddressBook {
         return entries.values();
     }
 
-    /** Whether a number of addresses can be added. Failing ones are removed, first those that were never reached. */
-    private boolean makeRoomFor(int more) {
+    /**
+     * Whether a number of addresses can be added. Failing ones make way, and those of nodes that have more than the payer. The node with
+     * the most loses first, and first what was never reached.
+     */
+    private boolean makeRoomFor(int more, Optional<NodeId> payer) {
         List<Entry> learned = all().stream().filter(entry -> !entry.isGiven()).toList();
-        int excess = Math.max(0, learned.size() + more - maxLearned);
-        List<Entry> failing = learned.stream()
-                .filter(entry -> entry.failures > 0)
-                .sorted(Comparator.comparing((Entry entry) -> entry.reached).thenComparing(entry -> -entry.failures))
+        int excess = learned.size() + more - maxLearned;
+        if (excess <= 0) {
+            return true;
+        }
+        Map<Optional<NodeId>, Long> held = learned.stream().collect(groupingBy(Entry::payer, counting()));
+        long heldByPayer = payer.isPresent() ? held.getOrDefault(payer, 0L) : Long.MAX_VALUE;
+        Set<NodeId> kept = validatorsWithFewOf(learned);
+        List<Entry> yielding = learned.stream()
+                .filter(entry -> !kept.contains(entry.node))
+                .filter(entry -> entry.failures > 0 || held.get(entry.payer()) > heldByPayer)
+                .sorted(Comparator.comparing((Entry entry) -> -held.get(entry.payer()))
+                        .thenComparing(entry -> entry.reached)
+                        .thenComparing(entry -> -entry.failures))
                 .limit(excess)
                 .toList();
-        failing.forEach(this::forget);
-        return failing.size() == excess;
+        yielding.forEach(this::forget);
+        return yielding.size() == excess;
+    }
+
+    private Set<NodeId> validatorsWithFewOf(List<Entry> learned) {
+        Map<NodeId, Long> counts =
+                learned.stream().filter(entry -> entry.node != null).collect(groupingBy(entry -> entry.node, counting()));
+        Set<NodeId> nodes = new HashSet<>(counts.keySet());
+        nodes.removeIf(node -> counts.get(node) > MAX_KEPT_OF_A_VALIDATOR || !essential.test(node));
+        return nodes;
     }
 
     /**
@@ -148,6 +185,8 @@ final class AddressBook {
         volatile Entry source;
         /** The result of the last attempt, for people; empty for a name that has addresses. */
         volatile String outcome = "no answer yet";
+        /** The peer from which it was learned, or null. */
+        NodeId namedBy;
         /** The node that answered there last, or null. */
         NodeId node;
         /** Until when that is believed although the node is connected in another way. */
@@ -173,6 +212,11 @@ final class AddressBook {
 
         boolean isGiven() {
             return source != null;
+        }
+
+        /** The node in whose share it counts: the one that is there, or else the one that named it. */
+        Optional<NodeId> payer() {
+            return Optional.ofNullable(node != null ? node : namedBy);
         }
 
         void cancelRetry() {

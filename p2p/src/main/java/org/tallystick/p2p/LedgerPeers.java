@@ -62,7 +62,7 @@ final class LedgerPeers {
         this.pace = new LedgerPace(io, context.runtime());
         this.inbox = new Inbox(io, port.budgets().calls().share());
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
-        this.book = new AddressBook(port.limits().maxAddresses(), this::onForgotten);
+        this.book = new AddressBook(port.limits().maxAddresses(), peers::isEssential, this::onForgotten);
         this.search = new PeerSearch(port, this, book);
         this.rejections = new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io::now);
         this.log = new PeerLog(LOG, io::now);

@@ -71,7 +71,7 @@ final class PeerExchange {
                 from, peer -> new TokenBucket(ADDRESSES_PER_SECOND, 4L * MAX_ADDRESSES, io.now()));
         for (Wire.Address address : message.getAddressesList()) {
             if (rate.tryTake(1, io.now())) {
-                learn(address.getHost(), address.getPort(), from.link().remote().getAddress());
+                learn(address.getHost(), address.getPort(), from);
             }
         }
     }
@@ -79,7 +79,7 @@ final class PeerExchange {
     private void learnFrom(PeerChannel newcomer) {
         Wire.Address address = addressOf(newcomer);
         if (address != null) {
-            AddressBook.Entry entry = book.learn(address.getHost(), address.getPort());
+            AddressBook.Entry entry = book.learn(address.getHost(), address.getPort(), newcomer.peer());
             if (entry != null) {
                 // Only a dialled node proves that an address is its own, and a given one is not to be left undialled
                 // because another node claims to be there.
@@ -92,9 +92,9 @@ final class PeerExchange {
         }
     }
 
-    private void learn(String host, int port, InetAddress from) {
-        if (AddressBook.acceptable(host, port, from)) {
-            AddressBook.Entry entry = book.learn(host, port);
+    private void learn(String host, int port, PeerChannel from) {
+        if (AddressBook.acceptable(host, port, from.link().remote().getAddress())) {
+            AddressBook.Entry entry = book.learn(host, port, from.peer());
             if (entry != null) {
                 search.pursue(entry);
             }

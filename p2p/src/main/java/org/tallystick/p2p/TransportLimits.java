@@ -9,7 +9,7 @@ package org.tallystick.p2p;
  * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes begun in a second; as many again are
  *     kept for addresses of validators and those given to this node, and again for addresses of other members. A further
  *     connection takes the place of one from the network that uses the most
- * @param maxAddresses addresses learned from peers; further ones are ignored
+ * @param maxAddresses addresses learned from peers; a further one replaces a failing one or one of a node that has more, or is ignored
  * @param urgentQueueBytes consensus messages waiting for one peer; at the limit the peer is shed
  * @param promptQueueBytes status, requests and announcements waiting for one peer; at the limit new ones are dropped
  * @param bulkQueueBytes sync responses and gossip waiting for one peer; at the limit new ones are dropped

@@ -86,14 +86,14 @@ class PeerReputationTest {
 
     @Test
     void theBookLearnsABoundedNumberOfAddressesAndForgetsThoseThatFailFirst() {
-        AddressBook book = new AddressBook(2, entry -> {});
+        AddressBook book = new AddressBook(2, node -> false, entry -> {});
         book.addGiven("192.0.2.1", 1);
-        AddressBook.Entry first = book.learn("192.0.2.2", 1);
-        assertThat(book.learn("192.0.2.3", 1)).isNotNull();
-        assertThat(book.learn("192.0.2.2", 1)).isSameAs(first);
-        assertThat(book.learn("192.0.2.4", 1)).isNull();
+        AddressBook.Entry first = book.learn("192.0.2.2", 1, NODE);
+        assertThat(book.learn("192.0.2.3", 1, NODE)).isNotNull();
+        assertThat(book.learn("192.0.2.2", 1, NODE)).isSameAs(first);
+        assertThat(book.learn("192.0.2.4", 1, NODE)).isNull();
         first.failures = 1;
-        assertThat(book.learn("192.0.2.4", 1)).isNotNull();
+        assertThat(book.learn("192.0.2.4", 1, NODE)).isNotNull();
         assertThat(book.all()).hasSize(3).doesNotContain(first);
     }
 

@@ -20,6 +20,7 @@ class PeerSearchTest {
     private static final int LEDGER = 2;
     private static final int PEER = 5;
     private static final int OTHER_PEER = 6;
+    private static final int MAX_ADDRESSES = TransportLimits.DEFAULT.maxAddresses();
     private static final InetSocketAddress GIVEN = address(4_711);
     private static final InetSocketAddress CLAIMED = address(4_712);
 
@@ -46,6 +47,60 @@ class PeerSearchTest {
         }
         assertThat(port.dialling()).containsExactly(GIVEN);
         assertThat(ledger.book().get(CLAIMED)).isNull();
+    }
+
+    @Test
+    void aPeerWithManyAddressesLeavesRoomForThoseThatOthersName() {
+        LedgerPeers ledger = open();
+        new Hoarder().nameAddresses(MAX_ADDRESSES);
+        assertThat(ledger.book().all()).hasSize(MAX_ADDRESSES);
+
+        PlayedLink honest = port.accept();
+        name(honest, honest.join(LEDGER, OTHER_PEER, 0), CLAIMED);
+
+        assertThat(port.dialling()).containsExactly(CLAIMED);
+        assertThat(ledger.book().all()).hasSize(MAX_ADDRESSES);
+    }
+
+    @Test
+    void aPeerWithManyAddressesDoesNotDisplaceThatOfAValidatorThatIsAway() {
+        port.openWithValidators(LEDGER, PlayedPort.only(PEER, OTHER_PEER));
+        PlayedLink validator = port.accept();
+        validator.join(LEDGER, OTHER_PEER, CLAIMED.getPort());
+        Hoarder hoarder = new Hoarder();
+        hoarder.nameAddresses(MAX_ADDRESSES);
+        validator.hangUp();
+        port.refuse(CLAIMED);
+
+        hoarder.nameAddresses(1);
+        port.advance(TIMINGS.refusedRetry());
+
+        assertThat(port.dialling()).contains(CLAIMED);
+    }
+
+    private static void name(PlayedLink peer, int channel, InetSocketAddress address) {
+        Wire.Address.Builder named = Wire.Address.newBuilder().setHost("127.0.0.1").setPort(address.getPort());
+        byte[] addresses = Wire.Peers.newBuilder().addAddresses(named).build().toByteArray();
+        peer.sendSegment(channel, FrameType.PEERS.code(), addresses);
+    }
+
+    /** A peer that answers at any number of addresses, so that none of them ever fails. */
+    private final class Hoarder {
+        private final PublicKey key = port.newPortKey();
+        private final PlayedLink link = port.accept(key, /* isDirect= */ true);
+        private final int channel = link.join(LEDGER, PEER, 0);
+        private int lastPort = 10_000;
+
+        void nameAddresses(int count) {
+            for (int i = 0; i < count; i++) {
+                InetSocketAddress next = address(++lastPort);
+                name(link, channel, next);
+                if (port.dialling().contains(next)) {
+                    port.answerAgain(next, key);
+                }
+                port.advance(Duration.ofMillis(600)); // with the burst, that is within its rate
+            }
+        }
     }
 
     @Test

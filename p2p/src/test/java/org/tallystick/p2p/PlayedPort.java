@@ -108,6 +108,11 @@ final class PlayedPort {
         return open(new NetworkContext(item(ledger), 1, key(OWN), node -> true, node -> false, member, runtime));
     }
 
+    /** Opens a ledger that admits all nodes, and cannot do without some. */
+    LedgerPeers openWithValidators(int ledger, Predicate<NodeId> validator) {
+        return open(new NetworkContext(item(ledger), 1, key(OWN), node -> true, validator, node -> true, runtime));
+    }
+
     private LedgerPeers open(NetworkContext context, InetSocketAddress... bootstrap) {
         LedgerPeers peers = new LedgerPeers(
                 parts, List.of(bootstrap), context, ledgers.isEmpty() ? listener : new RecordingListener());
@@ -159,6 +164,14 @@ final class PlayedPort {
 
     PlayedLink answer(InetSocketAddress address, PublicKey there, boolean isDirect) {
         return new PlayedLink(this, linkTo(address), address, there, isDirect);
+    }
+
+    /** Lets a port that has a direct link already answer at a further address that is being dialled. */
+    void answerAgain(InetSocketAddress address, PublicKey there) {
+        PeerLink link = linkTo(address);
+        link.install(new EmbeddedChannel(), address, ChannelInboundHandlerAdapter::new);
+        link.secured(there);
+        runTasks();
     }
 
     /** Lets the attempt at an address fail. */
