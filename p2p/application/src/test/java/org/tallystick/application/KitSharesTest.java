@@ -22,7 +22,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.projection.SqlProjection;
@@ -35,6 +39,7 @@ class KitSharesTest {
     private static final int WORKERS_FOR_A_PERSON = 16;
     private static final int SEATS_OF_GUESTS_AT_AN_ADDRESS = 12;
     private static final int CONNECTIONS_FOR_LISTS = 4;
+    private static final int UNNAMED_DEPOSITS_OF_A_KEY = 20;
 
     record Linger() implements Operation.Read<String> {}
 
@@ -45,6 +50,13 @@ class KitSharesTest {
     record Browse() implements Operation.Read<String> {}
 
     record ListSlowly() implements Operation.Read<List<String>> {}
+
+    record Slip(String text) {}
+
+    record FileSlip() implements Operation.Write<Boolean> {}
+
+    /** Has filings revert until the service takes no more, and answers their number. */
+    record FileInVain() implements Operation.Write<Integer> {}
 
     /** Keeps handlers until it is opened, and counts them. */
     private static final class Barrier {
@@ -77,10 +89,34 @@ class KitSharesTest {
             counter.read(Greet.class, Access.staff("officer"), (read, request) -> "hello");
             counter.read(LingerAtTill.class, Access.ANYONE, (read, request) -> atTill.pass());
             counter.read(Browse.class, Access.ANYONE, (read, request) -> "welcome");
+            counter.keep(Kind.of(Slip.class));
+            counter.write(FileSlip.class, Access.ANYONE, (write, request) -> tryToFile(request));
+            counter.write(FileInVain.class, Access.ANYONE, (write, request) -> fileInVain(request));
             counter.read(ListSlowly.class, Access.ANYONE, (read, request) -> {
                 listsAskedFor.incrementAndGet();
                 return counter.kit().lists().select("select 1", row -> inList.pass());
             });
+        }
+    }
+
+    private static boolean tryToFile(Clerk clerk, Call<?>... with) {
+        try {
+            clerk.file(Edit.create(new Slip("a bill")), with);
+            return true;
+        } catch (LedgerBusyException noRoom) {
+            return false;
+        }
+    }
+
+    private static int fileInVain(WriteRequest request) {
+        int reverts = 0;
+        while (true) {
+            try {
+                tryToFile(request, new AdmitAccount("another town", request.caller()));
+                return reverts;
+            } catch (RevertedException expected) {
+                reverts++;
+            }
         }
     }
 
@@ -169,6 +205,14 @@ class KitSharesTest {
         for (Future<String> call : flood) {
             assertThat(call.get()).isEqualTo("done");
         }
+    }
+
+    @Test
+    void aGuestWhoseFilingsRevertLeavesRoomForThoseOfOthers() {
+        int reverts = fixture.stranger(0).call(new FileInVain());
+
+        assertThat(fixture.stranger(0).call(new FileSlip())).as("after %d reverts", reverts).isTrue();
+        assertThat(reverts).isEqualTo(UNNAMED_DEPOSITS_OF_A_KEY);
     }
 
     @Test

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract.Discard;
@@ -21,8 +23,10 @@ import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
+import org.tallystick.application.internal.FilingShares.Filed;
 import org.tallystick.application.internal.TermTable.TermRow;
 import org.tallystick.contract.Call;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
@@ -35,17 +39,19 @@ final class Filing {
     private static final int VERSIONS_PER_TRANSACTION = 16;
 
     /** For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered. */
-    record Filer(Transactions transactions, Optional<IntentId> entered, boolean isOutsider) {}
+    record Filer(Transactions transactions, Optional<IntentId> entered, Optional<AccountId> outsider) {}
 
     /** An edit that has been checked against its kind and its dossier. */
     private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
 
     private final DossierStore store;
     private final TermLocks locks = new TermLocks();
+    private final FilingShares shares;
     private volatile Hash session = Secrets.random();
 
-    Filing(DossierStore store) {
+    Filing(DossierStore store, FilingShares shares) {
         this.store = store;
+        this.shares = shares;
     }
 
     /** Files edits of different dossiers. {@code with} stands in the transaction of the first. */
@@ -78,7 +84,7 @@ final class Filing {
         if (edit.receiver().isPresent() && !kind.isShared()) {
             throw new IllegalArgumentException(kind.type().getSimpleName() + " is not shared; use Kind.shared");
         }
-        Operation.require(!asDraft || !filer.isOutsider() || kind.isSelfRegistered(), "NotAllowed");
+        Operation.require(!asDraft || filer.outsider().isEmpty() || kind.isSelfRegistered(), "NotAllowed");
         store.searchable().terms().all(kind, edit.value()); // if the kind's functions throw, they would stop the index
         Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
         int base = current.map(status -> status.id().number()).orElse(0);
@@ -114,19 +120,29 @@ final class Filing {
                         seen,
                         filer.entered()))
                 .toList();
-        List<Integer> numbers;
-        try {
-            filer.transactions().sendEach(Chunks.of(discards, Clerk.MAX_TOGETHER), reason -> false);
-            numbers = numbersOf(filer, calls, with);
-        } catch (LedgerBusyException e) {
-            session = Secrets.random(); // it may still become final, unseen by the next check
-            throw e;
-        }
+        Supplier<List<Integer>> filing = () -> {
+            try {
+                filer.transactions().sendEach(Chunks.of(discards, Clerk.MAX_TOGETHER), reason -> false);
+                return numbersOf(filer, calls, with);
+            } catch (LedgerBusyException e) {
+                session = Secrets.random(); // it may still become final, unseen by the next check
+                throw e;
+            }
+        };
+        List<Integer> numbers = filer.outsider()
+                .map(caller -> shares.within(caller, depositsOf(calls, checked), filing))
+                .orElseGet(filing);
         for (int i = 0; i < calls.size(); i++) {
             Hash commitment = calls.get(i).shelved().sheet().commitment();
             store.reader().remember(commitment, checked.get(i).sheet(), stamp);
         }
         return numbers;
+    }
+
+    private static List<Filed> depositsOf(List<FileVersion> calls, List<Checked> checked) {
+        return IntStream.range(0, calls.size())
+                .mapToObj(i -> new Filed(calls.get(i).shelved().sheet(), checked.get(i).edit().file().size()))
+                .toList();
     }
 
     private static List<Integer> numbersOf(Filer filer, List<FileVersion> calls, List<Call<?>> with) {
@@ -144,7 +160,7 @@ final class Filing {
     /** Refuses a value that another dossier has. Staff may take it from a draft; the calls that discard these are returned. */
     private List<Call<?>> displacedDrafts(Filer filer, List<Checked> checked, Map<String, String> uniqueTerms) {
         Set<Hash> edited = checked.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
-        boolean isStaff = filer.entered().isPresent() && !filer.isOutsider();
+        boolean isStaff = filer.entered().isPresent() && filer.outsider().isEmpty();
         Set<Call<?>> discards = new LinkedHashSet<>();
         for (TermRow row : store.searchable().rows(List.copyOf(uniqueTerms.keySet()))) {
             Optional<VersionStatus> other = edited.contains(row.dossier())

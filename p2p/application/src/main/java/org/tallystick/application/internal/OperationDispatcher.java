@@ -245,7 +245,8 @@ final class OperationDispatcher {
         };
         Transactions transactions = new Transactions(
                 kit.link(), Optional.of(caller.isEnrolled() ? entry : () -> markOf(id, signed.statement())));
-        Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
+        Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
+        Filer filer = new Filer(transactions, caller.person().map(person -> id), outsider);
         Request request = new SignedRequest(kit, caller, filer);
         Bytes answer = enteringRefusal(
                         operation,
