@@ -6,10 +6,12 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -33,6 +35,7 @@ final class Dialer {
     private final Map<PublicKey, PeerLink> links;
     private final Consumer<DialTarget> connector; // the end is reported to onEnded
     private final Map<InetSocketAddress, DialTarget> targets = new HashMap<>();
+    private final DialShares shares = new DialShares();
     private boolean stopped;
 
     /** {@code links} has those that are up, by the key of the peer's port. */
@@ -107,12 +110,25 @@ final class Dialer {
         if (stopped) {
             return;
         }
+        if (!takePlace(target)) {
+            plan(target, true);
+            return;
+        }
         target.dialling = true;
         if (target.address.isUnresolved()) {
             lookUps.execute(() -> lookUp(target));
         } else {
             connector.accept(target);
         }
+    }
+
+    /** An address that a ledger was given needs no place. */
+    private boolean takePlace(DialTarget target) {
+        List<Optional<NodeId>> payers = target.searches.stream()
+                .map(search -> search.payerOf(target.address))
+                .toList();
+        return payers.contains(Optional.<NodeId>empty())
+                || payers.stream().flatMap(Optional::stream).anyMatch(payer -> shares.tryTake(target, payer));
     }
 
     private void lookUp(DialTarget name) {
@@ -157,9 +173,15 @@ final class Dialer {
         }
     }
 
+    /** A link has got a channel. */
+    void onUsed(PeerLink link) {
+        shares.free(link.dialled());
+    }
+
     /** A link has ended that may have been dialled, and may have been up. */
     void onEnded(PeerLink link, boolean wasUp, Ending ending) {
         DialTarget dialled = link.dialled();
+        shares.free(dialled);
         if (wasUp) {
             for (DialTarget target : targetsOf(link)) {
                 target.failures = link.wasUsed() ? 0 : target.failures;

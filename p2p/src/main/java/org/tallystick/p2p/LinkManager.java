@@ -79,6 +79,7 @@ final class LinkManager implements LinkEvents {
     @Override
     public void onUsed(PeerLink link) {
         stopClock(link);
+        parts.dialer().onUsed(link);
     }
 
     private void stopClock(PeerLink link) {

@@ -3,6 +3,7 @@ package org.tallystick.p2p;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.model.NodeId;
 
 /**
@@ -84,6 +85,12 @@ final class PeerSearch {
                 && peers.get(entry.node).link().isDirect()
                 && io.now() - entry.believedUntil < 0;
         return !isServed && hasRoomFor(entry);
+    }
+
+    /** The node in whose share an attempt at an address counts; none for a given address. */
+    Optional<NodeId> payerOf(InetSocketAddress address) {
+        AddressBook.Entry entry = book.get(address);
+        return entry.isGiven() ? Optional.empty() : entry.payer();
     }
 
     /** Whether it is worth trying again within moments. A node that claims the address may not be reachable there. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.NodeId;
@@ -76,6 +77,34 @@ class PeerSearchTest {
         port.advance(TIMINGS.refusedRetry());
 
         assertThat(port.dialling()).contains(CLAIMED);
+    }
+
+    @Test
+    void aMemberOfManyLedgersCannotHaveAPortDialWithoutBound() {
+        open();
+        PlayedLink hostile = port.accept();
+        for (int ledger = 10; ledger < 16; ledger++) {
+            port.open(ledger, members::contains);
+            int channel = hostile.join(ledger, PEER, 0);
+            for (int i = 0; i < 100; i++) {
+                name(hostile, channel, address(1_000 * ledger + i));
+            }
+        }
+        List<InetSocketAddress> first = port.dialling();
+        assertThat(first.size()).isEqualTo(256);
+
+        PlayedLink honest = port.accept();
+        name(honest, honest.join(LEDGER, OTHER_PEER, 0), CLAIMED);
+        assertThat(port.dialling()).contains(CLAIMED);
+
+        port.answer(first.get(0)); // a link without a channel keeps its place
+        port.advance(TIMINGS.refusedRetry());
+        assertThat(port.dialling().size()).isEqualTo(256);
+
+        port.answer(first.get(1)).hangUp();
+        port.answer(first.get(2)).join(LEDGER, PEER, 0);
+        port.advance(TIMINGS.refusedRetry());
+        assertThat(port.dialling().size()).isEqualTo(256);
     }
 
     private static void name(PlayedLink peer, int channel, InetSocketAddress address) {
