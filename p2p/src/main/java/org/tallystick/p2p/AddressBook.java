@@ -131,8 +131,9 @@ final class AddressBook {
     }
 
     private Set<NodeId> validatorsWithFewOf(List<Entry> learned) {
-        Map<NodeId, Long> counts =
-                learned.stream().filter(entry -> entry.node != null).collect(groupingBy(entry -> entry.node, counting()));
+        Map<NodeId, Long> counts = learned.stream()
+                .filter(entry -> entry.node != null)
+                .collect(groupingBy(entry -> entry.node, counting()));
         Set<NodeId> nodes = new HashSet<>(counts.keySet());
         nodes.removeIf(node -> counts.get(node) > MAX_KEPT_OF_A_VALIDATOR || !essential.test(node));
         return nodes;

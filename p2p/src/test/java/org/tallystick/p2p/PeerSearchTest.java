@@ -108,7 +108,8 @@ class PeerSearchTest {
     }
 
     private static void name(PlayedLink peer, int channel, InetSocketAddress address) {
-        Wire.Address.Builder named = Wire.Address.newBuilder().setHost("127.0.0.1").setPort(address.getPort());
+        Wire.Address.Builder named =
+                Wire.Address.newBuilder().setHost("127.0.0.1").setPort(address.getPort());
         byte[] addresses = Wire.Peers.newBuilder().addAddresses(named).build().toByteArray();
         peer.sendSegment(channel, FrameType.PEERS.code(), addresses);
     }

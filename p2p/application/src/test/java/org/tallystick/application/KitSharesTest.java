@@ -211,7 +211,9 @@ class KitSharesTest {
     void aGuestWhoseFilingsRevertLeavesRoomForThoseOfOthers() {
         int reverts = fixture.stranger(0).call(new FileInVain());
 
-        assertThat(fixture.stranger(0).call(new FileSlip())).as("after %d reverts", reverts).isTrue();
+        assertThat(fixture.stranger(0).call(new FileSlip()))
+                .as("after %d reverts", reverts)
+                .isTrue();
         assertThat(reverts).isEqualTo(UNNAMED_DEPOSITS_OF_A_KEY);
     }
 

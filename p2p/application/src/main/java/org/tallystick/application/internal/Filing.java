@@ -23,7 +23,7 @@ import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
-import org.tallystick.application.internal.FilingShares.Filed;
+import org.tallystick.application.internal.FilingShares.FiledSheet;
 import org.tallystick.application.internal.TermTable.TermRow;
 import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
@@ -139,9 +139,11 @@ final class Filing {
         return numbers;
     }
 
-    private static List<Filed> depositsOf(List<FileVersion> calls, List<Checked> checked) {
+    private static List<FiledSheet> depositsOf(List<FileVersion> calls, List<Checked> checked) {
         return IntStream.range(0, calls.size())
-                .mapToObj(i -> new Filed(calls.get(i).shelved().sheet(), checked.get(i).edit().file().size()))
+                .mapToObj(i -> new FiledSheet(
+                        calls.get(i).shelved().sheet(),
+                        checked.get(i).edit().file().size()))
                 .toList();
     }
 

@@ -25,15 +25,15 @@ final class FilingShares {
     static final long MAX_BYTES_OF_ALL = 64 << 20;
 
     /** The attachment of a version, with the bytes of its file. */
-    record Filed(Attachment<?> sheet, long bytes) {}
+    record FiledSheet(Attachment<?> sheet, long bytes) {}
 
-    private record Charge(AccountId caller, Filed filed) {}
+    private record FilingCharge(AccountId caller, FiledSheet filed) {}
 
     private final Predicate<Hash> isUnnamed;
 
     // Guarded by this.
-    private final List<Charge> underWay = new ArrayList<>();
-    private final List<Charge> failed = new ArrayList<>();
+    private final List<FilingCharge> underWay = new ArrayList<>();
+    private final List<FilingCharge> failed = new ArrayList<>();
 
     /** @param isUnnamed whether this node still has a deposit that no final call names */
     FilingShares(Predicate<Hash> isUnnamed) {
@@ -45,9 +45,9 @@ final class FilingShares {
      *
      * @throws LedgerBusyException if the caller's share is used up, or that of all callers
      */
-    <T> T within(AccountId caller, List<Filed> versions, Supplier<T> filing) {
-        List<Charge> charges =
-                versions.stream().map(filed -> new Charge(caller, filed)).toList();
+    <T> T within(AccountId caller, List<FiledSheet> versions, Supplier<T> filing) {
+        List<FilingCharge> charges =
+                versions.stream().map(filed -> new FilingCharge(caller, filed)).toList();
         begin(caller, charges);
         boolean hasFailed = true;
         try {
@@ -59,11 +59,11 @@ final class FilingShares {
         }
     }
 
-    private synchronized void begin(AccountId caller, List<Charge> charges) {
+    private synchronized void begin(AccountId caller, List<FilingCharge> charges) {
         failed.removeIf(charge -> !takesRoom(charge.filed().sheet()));
-        List<Charge> all = new ArrayList<>(underWay);
+        List<FilingCharge> all = new ArrayList<>(underWay);
         all.addAll(failed);
-        List<Charge> own =
+        List<FilingCharge> own =
                 all.stream().filter(charge -> charge.caller().equals(caller)).toList();
         if (own.size() >= MAX_OF_A_KEY || bytesOf(own) >= MAX_BYTES_OF_A_KEY) {
             throw new LedgerBusyException("too many filings of this key are under way, or have failed within an hour");
@@ -73,7 +73,7 @@ final class FilingShares {
         underWay.addAll(charges);
     }
 
-    private synchronized void end(List<Charge> charges, boolean hasFailed) {
+    private synchronized void end(List<FilingCharge> charges, boolean hasFailed) {
         underWay.removeAll(charges);
         if (hasFailed) {
             failed.addAll(charges);
@@ -84,7 +84,7 @@ final class FilingShares {
         return sheet.draft().isEmpty() && isUnnamed.test(sheet.commitment());
     }
 
-    private static long bytesOf(List<Charge> charges) {
+    private static long bytesOf(List<FilingCharge> charges) {
         return charges.stream().mapToLong(charge -> charge.filed().bytes()).sum();
     }
 }

@@ -57,7 +57,8 @@ final class RunningKit implements Kit {
             indexes.put(organisation, new DossierIndex(organisation, link, catalogue, reader, table));
             orders.put(organisation, new OrderStore(this, organisation));
         }
-        FilingShares shares = new FilingShares(commitment -> link.ledger().attachments().isUnnamed(commitment));
+        FilingShares shares =
+                new FilingShares(commitment -> link.ledger().attachments().isUnnamed(commitment));
         this.filing = new Filing(dossiersOf(link.organisation()), shares);
         catalogue.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
         catalogue.add(Kind.of(FiledOrder.class).listed());

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.PrivateSheet;
-import org.tallystick.application.internal.FilingShares.Filed;
+import org.tallystick.application.internal.FilingShares.FiledSheet;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
@@ -28,8 +28,8 @@ class FilingSharesTest {
         return new AccountId(Hash.ofWords(number, 0, 0, 0));
     }
 
-    private static Filed version(long bytes) {
-        return new Filed(Attachment.of(new PrivateSheet("Slip", "{}", false, Blob.of(Bytes.EMPTY))), bytes);
+    private static FiledSheet version(long bytes) {
+        return new FiledSheet(Attachment.of(new PrivateSheet("Slip", "{}", false, Blob.of(Bytes.EMPTY))), bytes);
     }
 
     private String file(int caller, long bytes) {
@@ -37,7 +37,7 @@ class FilingSharesTest {
     }
 
     private void fail(int caller, long bytes, boolean afterDeposit) {
-        Filed filed = version(bytes);
+        FiledSheet filed = version(bytes);
         DepositTerms terms = new DepositTerms(
                 "Slip", new DataClass("town", "private"), key(caller), key(0), Optional.empty(), Instant.EPOCH);
         assertThatThrownBy(() -> shares.within(key(caller), List.of(filed), () -> {
@@ -76,7 +76,7 @@ class FilingSharesTest {
 
     @Test
     void aFilingUnderWayCounts() {
-        List<Filed> large = List.of(version(FilingShares.MAX_BYTES_OF_A_KEY));
+        List<FiledSheet> large = List.of(version(FilingShares.MAX_BYTES_OF_A_KEY));
 
         assertThatThrownBy(() -> shares.within(key(1), large, () -> file(1, 0)))
                 .isInstanceOf(LedgerBusyException.class);
