@@ -1,6 +1,8 @@
 package org.tallystick.storage.rocksdb;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,12 +10,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Loads RocksDB's native library, once a process; it stays loaded. The library comes out of a jar by way of a temporary
+ * Loads RocksDB's native library, once for each class loader. The library comes out of a jar by way of a temporary
  * file of some 17 MB, which RocksDB leaves to the end of the process to delete, so that every process that is killed
  * would leave one behind. Here it goes into a directory of its own and is deleted as soon as it is loaded.
  */
@@ -23,10 +26,15 @@ final class NativeLibrary {
     private NativeLibrary() {}
 
     static void load() {
+        if (RocksDB.rocksdbVersion() != null) {
+            return; // it is loaded
+        }
         try {
             Path directory = Files.createTempDirectory("tallystick-rocksdb");
             try {
-                NativeLibraryLoader.getInstance().loadLibrary(directory.toString()); // does nothing the second time
+                if (!loadAsOneOfSeveral(directory)) {
+                    NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+                }
             } finally {
                 delete(directory);
             }
@@ -38,6 +46,35 @@ final class NativeLibrary {
                             + ", which must be writable and allow execution: " + e.getMessage(),
                     e);
         }
+    }
+
+    /**
+     * Loads a copy without {@link UniqueSymbols}, where further class loaders may bring further copies. Returns false if RocksDB's own
+     * way is right: on the JVM's class path, on a system without such symbols, and for a library that the host has installed.
+     */
+    private static boolean loadAsOneOfSeveral(Path directory) throws IOException {
+        ClassLoader loader = RocksDB.class.getClassLoader();
+        String name = Environment.getJniLibraryFileName("rocksdb");
+        if (ClassLoader.getSystemClassLoader().equals(loader) || !name.contains("-linux") || isInstalled(name)) {
+            return false;
+        }
+        try (InputStream packed = loader.getResourceAsStream(name)) {
+            if (packed == null) {
+                return false;
+            }
+            byte[] library = packed.readAllBytes();
+            UniqueSymbols.weaken(library);
+            // Under the name that the next call looks for.
+            Files.write(directory.resolve(Environment.getJniLibraryFileName("rocksdbjni")), library);
+        }
+        RocksDB.loadLibrary(List.of(directory.toAbsolutePath().toString()));
+        return true;
+    }
+
+    private static boolean isInstalled(String name) {
+        String shared = Environment.getSharedLibraryFileName("rocksdb");
+        return Stream.of(System.getProperty("java.library.path", "").split(File.pathSeparator))
+                .anyMatch(place -> Files.exists(Path.of(place, name)) || Files.exists(Path.of(place, shared)));
     }
 
     private static void delete(Path directory) {
