@@ -20,6 +20,7 @@ import org.springframework.context.SmartLifecycle;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.internal.runtime.OwnThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.NodeHost;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -108,7 +109,11 @@ abstract class LedgerMeters implements SmartLifecycle {
         registry = registries.getIfUnique();
         if (registry != null) {
             timer = new SystemRuntime("tallystick-meters", (thread, thrown) -> {});
-            read();
+            // A thread that has read the store keeps RocksDB loaded, and the one that deploys outlives the application.
+            OwnThread.call("meters", () -> {
+                read();
+                return null;
+            });
         }
     }
 

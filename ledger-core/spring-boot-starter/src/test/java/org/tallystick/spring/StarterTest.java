@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -120,8 +122,10 @@ class StarterTest {
     }
 
     @Test
-    void metersGoWithTheNode() {
+    void metersGoWithTheNodeAndAreNotReadOnTheThreadThatDeploys() {
         MeterRegistry registry = new SimpleMeterRegistry();
+        Queue<Thread> readers = new ConcurrentLinkedQueue<>();
+        registry.config().onMeterAdded(meter -> readers.add(Thread.currentThread()));
         host().withBean(MeterRegistry.class, () -> registry)
                 .run(context -> assertThat(registry.get("tallystick.validator.proposed")
                                 .tag("validator", "developer")
@@ -129,6 +133,7 @@ class StarterTest {
                                 .count())
                         .isZero());
         assertThat(registry.getMeters()).isEmpty();
+        assertThat(readers).isNotEmpty().doesNotContain(Thread.currentThread());
     }
 
     @Test
