@@ -35,8 +35,10 @@ final class SqlCatalog {
     private static final int INDEX_HASH_DIGITS = 6;
     private static final String NAMES = "names";
     private static final String TABLES = ""; // in place of a table's name, for the names of the tables themselves
+
+    /** The field is no part of the key: H2 may ignore case, and a table {@code given} differs from an event {@code Given}. */
     private static final String NAMES_COLUMNS =
-            "table_name varchar, field varchar, sql_name varchar not null, primary key (table_name, field)";
+            "table_name varchar, field varchar not null, sql_name varchar, primary key (table_name, sql_name)";
 
     /** Words that H2 or PostgreSQL does not take as the name of a column. */
     private static final Pattern RESERVED = Pattern.compile("""
@@ -223,7 +225,7 @@ final class SqlCatalog {
             sql.execute("create table " + table + " (" + String.join(", ", definitions) + ")");
         } else {
             for (String definition : definitions) {
-                sql.execute("alter table " + table + " add column " + definition);
+                sql.executeOnAllRows("alter table " + table + " add column " + definition);
             }
         }
         for (Map.Entry<String, SqlColumn> column : columns.entrySet()) {
@@ -235,7 +237,7 @@ final class SqlCatalog {
 
     private void index(String table, String column) throws SQLException {
         String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, INDEX_HASH_DIGITS);
-        sql.execute("create index if not exists " + index + " on " + table + " (" + column + ")");
+        sql.executeOnAllRows("create index if not exists " + index + " on " + table + " (" + column + ")");
     }
 
     /** Indexed text is ordered by its bytes, as lists are; such an index also survives an upgrade of the system's locales. */

@@ -198,6 +198,24 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
+    /** Runs a statement that copies or indexes all rows of a table, which can be larger than the heap. */
+    void executeOnAllRows(String sql) throws SQLException {
+        Runnable restore = postgres ? () -> {} : limitRowsInHeap();
+        try {
+            execute(sql);
+        } finally {
+            restore.run();
+        }
+    }
+
+    private Runnable limitRowsInHeap() throws SQLException {
+        try {
+            return H2Heap.limitRows(connection);
+        } catch (LinkageError e) {
+            return () -> {}; // a server keeps H2's classes to itself
+        }
+    }
+
     <T> List<T> query(String sql, RowReader<T> reader, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, Arrays.asList(values));

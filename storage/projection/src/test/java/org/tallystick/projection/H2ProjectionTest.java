@@ -228,6 +228,12 @@ class H2ProjectionTest extends ProjectionContract {
         for (int seed = 0; seed < 4; seed++) {
             new RoundTrip(seed).check(lenient, false);
         }
+        try (Connection keepsItOpen = lenient.getConnection()) {
+            SqlProjection.into(lenient).createTables(List.of(new Grants()));
+
+            assertThat(Town.sql(lenient, "select sql_name from ledger_names where field = 'grants/given'"))
+                    .containsExactlyInAnyOrder("ledger_grants_given", "ledger_grants_given_events");
+        }
     }
 
     @Test

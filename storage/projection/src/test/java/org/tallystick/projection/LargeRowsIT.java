@@ -24,7 +24,7 @@ class LargeRowsIT {
     private static final int ROW_BYTES = 60_000;
 
     @Test
-    void aListOfATableThatIsLargerThanTheHeapTakesTheMemoryOfOnePage(@TempDir Path directory) throws Exception {
+    void aTableThatIsLargerThanTheHeapGetsANewColumnAndIsListed(@TempDir Path directory) throws Exception {
         try (Connection connection = connect(directory)) {
             SqlSession sql = new SqlSession(connection, "ledger_", InMemoryH2.TIMEOUT_MS);
             String insert =
@@ -33,6 +33,7 @@ class LargeRowsIT {
                 sql.execute(insert, Bytes.utf8("row " + row).toArray(), new byte[ROW_BYTES]);
                 sql.commit();
             }
+            sql.execute("alter table " + animals(sql).name() + " drop column chip"); // as before the release of cats
         }
         Path output = directory.resolve("output");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -55,7 +56,7 @@ class LargeRowsIT {
         }
     }
 
-    /** Reads an ordered page, and one by key. */
+    /** Adds the missing column, and reads an ordered page and one by key. */
     public static void main(String[] directory) throws SQLException {
         try (Connection connection = connect(Path.of(directory[0]))) {
             SqlSession sql = new SqlSession(connection, "ledger_", InMemoryH2.TIMEOUT_MS);
