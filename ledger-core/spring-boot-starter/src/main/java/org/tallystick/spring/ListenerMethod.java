@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.Optional;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
@@ -105,24 +106,44 @@ final class ListenerMethod {
                 .map(Object::toString);
     }
 
-    /** A proxy with the same aspects as the bean's, and the witness between them and the target. */
+    /** A proxy with the same aspects as the bean's, each followed by a look for failures, and the witness before the target. */
     private Object witnessed(Advised original) {
         ProxyFactory copy = new ProxyFactory(original.getProxiedInterfaces());
         copy.setProxyTargetClass(AopUtils.isCglibProxy(original));
         copy.setExposeProxy(original.isExposeProxy());
         copy.setPreFiltered(original.isPreFiltered());
-        copy.addAdvisors(original.getAdvisors());
+        for (Advisor advisor : original.getAdvisors()) {
+            copy.addAdvisor(advisor);
+            copy.addAdvice((MethodInterceptor) this::noteFailure);
+        }
         copy.setTargetSource(original.getTargetSource());
         copy.addAdvice((MethodInterceptor) this::witness);
         return copy.getProxy(original.getClass().getClassLoader());
     }
 
-    /**
-     * The innermost advice: checks that the call has arrived on its own thread and transaction, and records how it
-     * ends.
-     */
+    /** Records what the method throws, or an inner aspect after it, as when a commit to another database fails. */
+    private Object noteFailure(MethodInvocation invocation) throws Throwable {
+        try {
+            return invocation.proceed();
+        } catch (Throwable e) {
+            if (isOfMethod(invocation)) {
+                callOfThisThread().ifPresent(call -> call.thrown = e);
+            }
+            throw e;
+        }
+    }
+
+    private boolean isOfMethod(MethodInvocation invocation) {
+        return invocation.getMethod().getName().equals(method.getName());
+    }
+
+    private Optional<Call> callOfThisThread() {
+        return Optional.ofNullable(current).filter(call -> call.thread.equals(Thread.currentThread()));
+    }
+
+    /** The innermost advice: checks that the call has arrived on its own thread and transaction, and records its return. */
     private Object witness(MethodInvocation invocation) throws Throwable {
-        if (!invocation.getMethod().getName().equals(method.getName())) {
+        if (!isOfMethod(invocation)) {
             return invocation.proceed(); // an aspect asks the bean something else
         }
         if (invocation.getThis() instanceof Advised inner) { // behind a scope it can differ from call to call
@@ -130,19 +151,12 @@ final class ListenerMethod {
             Method ofProxy = invocable(invocation.getMethod(), proxy);
             return AopUtils.invokeJoinpointUsingReflection(proxy, ofProxy, invocation.getArguments());
         }
-        Call call = current;
-        boolean isOnOwnThread = call != null && call.thread.equals(Thread.currentThread());
-        if (!isOnOwnThread || !call.transaction.equals(positions.transaction())) {
-            throw notRun();
-        }
-        try {
-            Object result = invocation.proceed();
-            call.returned = true;
-            return result;
-        } catch (Throwable e) {
-            call.thrown = e;
-            throw e;
-        }
+        Call call = callOfThisThread()
+                .filter(own -> own.transaction.equals(positions.transaction()))
+                .orElseThrow(ListenerMethod::notRun);
+        Object result = invocation.proceed();
+        call.returned = true;
+        return result;
     }
 
     private static ListenerException notRun() {
@@ -150,7 +164,7 @@ final class ListenerMethod {
                 "an aspect skips it, or moves it to another thread or transaction; exclude it from that aspect");
     }
 
-    /** Throws what the method has thrown, even if an aspect has swallowed that or has tried again. */
+    /** Throws what the method or an aspect has thrown, even if another aspect has swallowed that or has tried again. */
     void invoke(Object... arguments) {
         Call call = new Call(positions.transaction());
         current = call;

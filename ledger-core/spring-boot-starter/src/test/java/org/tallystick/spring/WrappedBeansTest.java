@@ -39,6 +39,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.SimpleThreadScope;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -245,6 +246,52 @@ class WrappedBeansTest {
                     }
 
                     awaitNotes(database, 1L);
+                });
+    }
+
+    /** Its method always returns, but its first commit fails, as a flush of JPA can. */
+    static class Elsewhere {
+        private final JdbcTemplate other;
+        private final AtomicBoolean hasFailed = new AtomicBoolean();
+
+        Elsewhere(DataSourceTransactionManager manager) {
+            this.other = new JdbcTemplate(manager.getDataSource());
+        }
+
+        @LedgerEventListener("elsewhere")
+        @Transactional
+        public void note(Bell.Rung rung) {
+            other.update("insert into notes values (?)", rung.number());
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    if (!hasFailed.getAndSet(true)) {
+                        throw new IllegalStateException("no flush");
+                    }
+                }
+            });
+        }
+    }
+
+    @Aspect
+    @Order(0)
+    static class Outermost {
+        @Around("execution(* org.tallystick.spring.WrappedBeansTest.Elsewhere.*(..))")
+        public void around(ProceedingJoinPoint call) {
+            Meddler.quietly(call);
+        }
+    }
+
+    @Test
+    void noAspectHidesAFailureOfAnotherAspect() {
+        DataSource other = Hosts.h2(directory, "other");
+        host().withBean(DataSourceTransactionManager.class, other)
+                .withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class))
+                .withUserConfiguration(WithTransactions.class, Outermost.class, Elsewhere.class)
+                .run(context -> {
+                    ring(context, 1, 2);
+
+                    awaitNotes(other, 1L, 2L);
                 });
     }
 
