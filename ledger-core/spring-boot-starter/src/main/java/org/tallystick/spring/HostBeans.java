@@ -26,7 +26,12 @@ final class HostBeans {
 
     /** The result of a bean's {@code getDataSource()}, if it has that method. */
     static Optional<DataSource> dataSourceOf(Object bean) {
-        return dataSource(bean, "getDataSource");
+        return property(bean, "getDataSource", DataSource.class);
+    }
+
+    /** The result of a bean's {@code getDefaultSchema()}, as Liquibase has it. */
+    static Optional<String> defaultSchemaOf(Object bean) {
+        return property(bean, "getDefaultSchema", String.class).filter(name -> !name.isBlank());
     }
 
     /**
@@ -35,7 +40,7 @@ final class HostBeans {
      */
     static DataSource withoutTransactionProxy(DataSource source) {
         return isA(source, TRANSACTION_AWARE)
-                ? dataSource(source, "getTargetDataSource").orElse(source)
+                ? property(source, "getTargetDataSource", DataSource.class).orElse(source)
                 : source;
     }
 
@@ -49,14 +54,14 @@ final class HostBeans {
         }
     }
 
-    private static Optional<DataSource> dataSource(Object bean, String getterName) {
+    private static <T> Optional<T> property(Object bean, String getterName, Class<T> type) {
         Method getter = ReflectionUtils.findMethod(bean.getClass(), getterName); // also a protected one
         if (getter == null) {
             return Optional.empty();
         }
         ReflectionUtils.makeAccessible(getter);
-        return ReflectionUtils.invokeMethod(getter, bean) instanceof DataSource source
-                ? Optional.of(source)
-                : Optional.empty();
+        return Optional.ofNullable(ReflectionUtils.invokeMethod(getter, bean))
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 }

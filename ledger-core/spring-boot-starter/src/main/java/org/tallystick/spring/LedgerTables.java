@@ -1,8 +1,6 @@
 package org.tallystick.spring;
 
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -71,7 +69,7 @@ final class LedgerTables {
      *
      * @param migrations where migrations run; in the projection's schema their user makes the tables, as only an owner can index one
      */
-    void create(Optional<DataSource> migrations) {
+    void create(Optional<MigrationPlace> migrations) {
         Optional<SqlProjection> projection = projection();
         if (projection.isEmpty()) {
             return;
@@ -79,10 +77,9 @@ final class LedgerTables {
         List<Contract<?>> all = ContractBeans.unwrap(contracts.stream().toList());
         DataSource database = projection.get().dataSource();
         try {
-            boolean asMigrationUser = migrations.isPresent()
-                    && !migrations.get().equals(database)
-                    && placeOf(migrations.get()).equals(placeOf(database));
-            DataSource creator = asMigrationUser ? migrations.get() : database;
+            DataSource creator = migrations.isPresent()
+                    ? migrations.get().asOwnerOf(database).orElse(database)
+                    : database;
             projection.get().dataSource(creator).createTables(all);
         } catch (SQLException | LedgerException e) {
             LOG.warn("the ledger's tables cannot be created before the migrations", SafeText.thrown(e));
@@ -90,17 +87,9 @@ final class LedgerTables {
     }
 
     /** Adds the triggers of {@link SqlProjection#erasing} to tables that migrations have made; only their user may be able to. */
-    void afterMigrations(Optional<DataSource> migrations) {
+    void afterMigrations(Optional<MigrationPlace> migrations) {
         if (settings.flag(Setting.PROJECTION) && own.getIfAvailable() != null) {
             create(migrations);
-        }
-    }
-
-    /** Server, database and schema. */
-    private static List<String> placeOf(DataSource source) throws SQLException {
-        try (Connection connection = source.getConnection()) {
-            String urlWithoutOptions = connection.getMetaData().getURL().split("[?;]", 2)[0];
-            return Arrays.asList(urlWithoutOptions, connection.getSchema()); // the schema can be null
         }
     }
 }

@@ -1,7 +1,7 @@
 package org.tallystick.spring;
 
 import java.util.Optional;
-import javax.sql.DataSource;
+import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
@@ -29,7 +29,7 @@ final class MigrationHooks {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
                 if (migrates(bean, context)) {
-                    context.getBean(LedgerTables.class).create(HostBeans.dataSourceOf(bean));
+                    context.getBean(LedgerTables.class).create(placeOf(bean));
                 } else if (HostBeans.isA(bean, JPA)) {
                     context.getBean(LedgerTables.class).create(Optional.empty());
                 }
@@ -39,11 +39,15 @@ final class MigrationHooks {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 if (migrates(bean, context)) {
-                    context.getBean(LedgerTables.class).afterMigrations(HostBeans.dataSourceOf(bean));
+                    context.getBean(LedgerTables.class).afterMigrations(placeOf(bean));
                 }
                 return bean;
             }
         };
+    }
+
+    private static Optional<MigrationPlace> placeOf(Object bean) {
+        return HostBeans.dataSourceOf(bean).map(source -> new MigrationPlace(source, HostBeans.defaultSchemaOf(bean)));
     }
 
     private static boolean migrates(Object bean, ApplicationContext context) {
@@ -94,8 +98,11 @@ final class MigrationHooks {
 
         @Override
         public void handle(Event event, Context context) {
-            Optional<DataSource> migrations =
-                    Optional.ofNullable(context.getConfiguration().getDataSource());
+            var configuration = context.getConfiguration();
+            Optional<String> schema = Optional.ofNullable(configuration.getDefaultSchema())
+                    .or(() -> Stream.of(configuration.getSchemas()).findFirst());
+            Optional<MigrationPlace> migrations = Optional.ofNullable(configuration.getDataSource())
+                    .map(source -> new MigrationPlace(source, schema));
             if (event == Event.BEFORE_MIGRATE) {
                 tables.create(migrations);
             } else {

@@ -129,17 +129,10 @@ class SpringOnPostgresIT {
     @ParameterizedTest
     @ValueSource(classes = {FlywayAutoConfiguration.class, SqlInitializationAutoConfiguration.class})
     void theUserOfTheMigrationsOwnsTheTablesOfTheHostsOwnProjection(Class<?> tool) throws SQLException {
-        Town.sql(
-                postgres.source(name, "test"),
-                "alter database " + name + " owner to migrator;"
-                        + " alter default privileges for role migrator grant select, insert, update, delete on tables to town");
-        host(tool)
+        migratedByItsOwner(tool)
                 .withBean(
                         SqlProjection.class, () -> SqlProjection.into(database).erasing("letters", "bill"))
                 .withPropertyValues(
-                        "spring.flyway.locations=classpath:migrations",
-                        "spring.flyway.user=migrator",
-                        "spring.flyway.password=" + postgres.source().getPassword(),
                         "spring.sql.init.mode=always",
                         "spring.sql.init.schema-locations=classpath:migrations/V1__index.sql",
                         "spring.sql.init.username=migrator",
@@ -151,6 +144,46 @@ class SpringOnPostgresIT {
                     assertThat(context.getBean(SqlProjection.class).lag().problem())
                             .isEmpty();
                 });
+    }
+
+    /** As when the application goes through a pooler, and the migrations do not. */
+    @ParameterizedTest
+    @ValueSource(classes = {FlywayAutoConfiguration.class, LiquibaseAutoConfiguration.class})
+    void theUserOfTheMigrationsOwnsThemAlsoUnderAnotherAddress(Class<?> tool) throws SQLException {
+        String url = "jdbc:postgresql://localhost:" + postgres.source().getPortNumbers()[0] + "/" + name;
+        migratedByItsOwner(tool)
+                .withPropertyValues("spring.flyway.url=" + url, "spring.liquibase.url=" + url)
+                .run(this::assertIndexedAndProjected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {FlywayAutoConfiguration.class, LiquibaseAutoConfiguration.class})
+    void theUserOfTheMigrationsOwnsThemAlsoInASchemaThatItsToolSelects(Class<?> tool) throws SQLException {
+        ApplicationContextRunner host = migratedByItsOwner(tool);
+        Town.sql(
+                postgres.source(name, "test"),
+                "create schema app authorization migrator; grant usage on schema app to town;"
+                        + " alter role town in database " + name + " set search_path = app");
+        host.withPropertyValues("spring.flyway.default-schema=app", "spring.liquibase.default-schema=app")
+                .run(this::assertIndexedAndProjected);
+    }
+
+    /** The application's own user may create nothing. */
+    private ApplicationContextRunner migratedByItsOwner(Class<?> tool) throws SQLException {
+        Town.sql(
+                postgres.source(name, "test"),
+                "alter database " + name + " owner to migrator;"
+                        + " alter default privileges for role migrator grant select, insert, update, delete on tables to town");
+        String password = postgres.source().getPassword();
+        return host(tool)
+                .withPropertyValues(
+                        "spring.flyway.locations=classpath:migrations",
+                        "spring.flyway.user=migrator",
+                        "spring.flyway.password=" + password,
+                        "spring.liquibase.change-log=classpath:liquibase.sql",
+                        "spring.liquibase.analytics-enabled=false",
+                        "spring.liquibase.user=migrator",
+                        "spring.liquibase.password=" + password);
     }
 
     record Tolerant(JdbcTemplate sql) {
