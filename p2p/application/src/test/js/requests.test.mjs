@@ -37,10 +37,36 @@ test('a write without an answer is the same request when the reader tries again,
   );
 });
 
+test("a proxy's or gateway's refusal of a repetition leaves the outcome unknown, and the request the same", async () => {
+  const answers = [
+    () => fail('UNREACHABLE', 502),
+    () => fail('PROXY_REJECTED', 404),
+    () => fail('UNKNOWN_READER', 401),
+    () => 'paid',
+  ];
+  const client = await madeUpClient({ Pay: () => answers.shift()?.() });
+  await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'OutcomeUnknown' });
+  await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'OutcomeUnknown' });
+  assert.equal(await sendWrite(client, 'Pay', {}, NO_PAUSES), 'paid');
+  assert.equal(new Set(client.sent.map(({ fields }) => fields.number)).size, 1);
+});
+
+test('writes that get no answer at the same time each stay the same request', async () => {
+  let isDown = true;
+  const client = await madeUpClient({ Pay: () => isDown && fail('UNREACHABLE') });
+  const payBoth = () => Promise.allSettled([5, 7].map((cents) => sendWrite(client, 'Pay', { cents }, NO_PAUSES)));
+  await payBoth();
+  isDown = false;
+  await payBoth();
+  assert.equal(new Set(client.sent.map(({ fields }) => fields.number)).size, 2);
+});
+
 test('a refusal is not sent again', async () => {
   const client = await madeUpClient({ Pay: () => fail('WrongPin', 422) });
   await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'WrongPin' });
   assert.equal(client.sent.length, 1);
+  const shutOut = await madeUpClient({ Pay: () => fail('PROXY_REJECTED', 413) });
+  await assert.rejects(sendWrite(shutOut, 'Pay', {}, NO_PAUSES), { reason: 'PROXY_REJECTED' });
 });
 
 test('a stored answer stands in for a server that is away, and not after a refusal', async () => {

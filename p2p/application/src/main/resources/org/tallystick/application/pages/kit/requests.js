@@ -18,6 +18,7 @@ import { MINUTE, SECOND, pause } from './time.js';
 
 const STATEMENT_LIFETIME = 5 * MINUTE;
 const SALT_SIZE = 32;
+const UNPROCESSABLE = 422;
 const TOO_MANY_REQUESTS = 429;
 
 /** The pauses before a write that got no answer is sent again. */
@@ -79,6 +80,21 @@ async function envelopeOf(client, operation, body) {
 }
 
 /**
+ * A client's writes whose outcome is unknown, and which are still valid. Writes at the same time share the map.
+ * @param {Client} client
+ */
+function unansweredOf(client) {
+  const open = unanswered.get(client) ?? new Map();
+  unanswered.set(client, open);
+  for (const [request, { until }] of open) {
+    if (until <= Date.now()) {
+      open.delete(request);
+    }
+  }
+  return open;
+}
+
+/**
  * Signs a write and sends it until it is answered. If no answer comes, the envelope is kept while it is valid: a
  * reader who presses the button again sends the same request, which acts at most once.
  * @param {Client} client
@@ -91,12 +107,12 @@ async function envelopeOf(client, operation, body) {
 export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES) {
   const body = JSON.stringify(fields);
   const request = `${operation} ${body}`;
-  const open = new Map([...(unanswered.get(client) ?? [])].filter(([, { until }]) => until > Date.now()));
+  const open = unansweredOf(client);
   const sent = open.get(request) ?? {
     until: Date.now() + STATEMENT_LIFETIME,
     envelope: await envelopeOf(client, operation, body),
   };
-  unanswered.get(client)?.delete(request);
+  let mayHaveActed = open.delete(request);
   for (const wait of [0, ...pauses]) {
     await pause(wait);
     try {
@@ -106,11 +122,18 @@ export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES
       if (reason === 'RequestExpired') {
         knownKits.delete(client); // one of the clocks may have been set since
       }
-      if (reason === 'INTERNAL' || !(isUnreachable(error) || status === TOO_MANY_REQUESTS)) {
+      if (status === UNPROCESSABLE || reason === 'MALFORMED' || reason === 'INTERNAL') {
+        throw error; // of the application, which knows of earlier attempts
+      }
+      if (isUnreachable(error) || status === TOO_MANY_REQUESTS) {
+        mayHaveActed = true;
+      } else if (mayHaveActed) {
+        break; // a refusal of the gateway or a proxy says nothing of them
+      } else {
         throw error;
       }
     }
   }
-  unanswered.set(client, open.set(request, sent));
+  open.set(request, sent);
   return refuse('OutcomeUnknown');
 }
