@@ -94,6 +94,7 @@ public final class ApplicationClient {
      *
      * @return the call's answer as plain JSON: a map, list, text, number or boolean; empty if it has none
      * @throws OperationRejectedException also for a revert, with its code and fields
+     * @throws LedgerBusyException also if a repetition is rejected, since another node may have taken an earlier attempt
      */
     public Optional<Object> transact(ContractCodec contract, Call<?> call) {
         return transactions.send(contract, call);

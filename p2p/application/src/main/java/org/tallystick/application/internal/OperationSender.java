@@ -2,6 +2,7 @@ package org.tallystick.application.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -12,7 +13,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -29,6 +32,7 @@ public final class OperationSender {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration BEHIND_PATIENCE = Duration.ofSeconds(10);
     private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(70);
     private static final int MAX_ANSWER_BYTES = 4 << 20;
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
@@ -85,24 +89,49 @@ public final class OperationSender {
     }
 
     String postTo(String path, String json) {
-        return request(path, Optional.of(Bytes.utf8(json)));
+        return request(path, Optional.of(Bytes.utf8(json)), http -> {});
+    }
+
+    /** @param onRepeat runs before each attempt but the first */
+    String submit(String transaction, Runnable onRepeat) {
+        Bytes json = Bytes.utf8(transaction);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        return request("/v1/transactions", Optional.of(json), http -> {
+            http.setFixedLengthStreamingMode(json.size()); // or the JDK repeats it unnoticed when a connection breaks
+            if (!isFirst.getAndSet(false)) {
+                onRepeat.run();
+            }
+        });
     }
 
     String get(String path) {
-        return request(path, Optional.empty());
+        return request(path, Optional.empty(), http -> {});
     }
 
-    private String request(String path, Optional<Bytes> json) {
+    /** Asks a node that has reached a block. After ten seconds any node will do, as a restore may have lost that block. */
+    String get(String path, long minHeight) {
+        long endMillis = SystemRuntime.CLOCK.millis() + BEHIND_PATIENCE.toMillis();
+        return request(path, Optional.empty(), http -> {
+            if (SystemRuntime.CLOCK.millis() < endMillis) {
+                http.setRequestProperty("ledger-min-height", Long.toString(minHeight));
+            }
+        });
+    }
+
+    private String request(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt) {
         return until("an answer from " + path, patience, () -> {
             try {
-                return once(path, json);
+                return once(path, json, beforeAttempt);
+            } catch (HttpRetryException refused) { // the JDK keeps no body of a 401 for a request that it cannot repeat
+                throw new LedgerException("status " + refused.responseCode() + ": the token is refused", refused);
             } catch (IOException away) {
                 return Optional.empty();
             }
         });
     }
 
-    private Optional<String> once(String path, Optional<Bytes> json) throws IOException {
+    private Optional<String> once(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
+            throws IOException {
         URI target = URI.create(gateway.toString().replaceAll("/+$", "") + path);
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
         int limitMillis = (int) Math.min(LONGEST_ATTEMPT.toMillis(), patience.toMillis());
@@ -110,6 +139,7 @@ public final class OperationSender {
         http.setReadTimeout(limitMillis);
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("authorization", "Bearer " + token());
+        beforeAttempt.accept(http);
         TimedExchange timed = new TimedExchange(http);
         return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json));
     }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -41,15 +43,18 @@ public final class TransactionSender {
 
     private record NamedRevert(String name, Optional<Map<String, Object>> value) {}
 
-    private record Executed(Optional<Object> result, Optional<NamedRevert> revert) {}
+    private record Executed(long height, Optional<Object> result, Optional<NamedRevert> revert) {}
 
     private record Fate(String status, Optional<Executed> receipt) {}
+
+    /** @param height of the block with its last transaction; 0 for none */
+    private record FreeLane(int number, long height) {}
 
     private final OperationSender sender;
     private final Hash chainId;
     private final Signer key;
     private final AccountId account;
-    private final Deque<Integer> freeLanes = new ConcurrentLinkedDeque<>();
+    private final Deque<FreeLane> freeLanes = new ConcurrentLinkedDeque<>();
     private final AtomicInteger lanes = new AtomicInteger();
     private volatile Optional<Fee> feeBound = Optional.empty(); // present once the ledger is known to have fees
 
@@ -66,9 +71,13 @@ public final class TransactionSender {
      *
      * <p>The first rejection for lack of a fee shows that the ledger has fees. That call is signed again for the same place in its
      * lane, so at most one of the two becomes final.
+     *
+     * <p>A rejection of a repetition leaves the fate unknown: behind a load balancer, another node may have taken an earlier attempt.
      */
     public Optional<Object> send(ContractCodec codec, Call<?> call) {
-        int lane = Objects.requireNonNullElseGet(freeLanes.pollFirst(), lanes::getAndIncrement);
+        FreeLane lane =
+                Objects.requireNonNullElseGet(freeLanes.pollFirst(), () -> new FreeLane(lanes.getAndIncrement(), 0));
+        AtomicBoolean wasRepeated = new AtomicBoolean();
         boolean isUnderWay = false;
         Fate fate;
         try {
@@ -77,17 +86,23 @@ public final class TransactionSender {
             SignedBody signed = sign(bound.isPresent() ? withFee(draft, bound.get()) : draft.build());
             isUnderWay = true;
             try {
-                fate = submit(signed);
+                fate = submit(signed, wasRepeated);
             } catch (OperationRejectedException rejected) {
                 if (bound.isPresent() || !FEE_TOO_LOW.equals(rejected.getMessage())) {
                     throw rejected;
                 }
-                fate = submit(sign(withFee(draft, learnFeeBound())));
+                fate = submit(sign(withFee(draft, learnFeeBound())), wasRepeated);
+            }
+            lane = new FreeLane(
+                    lane.number(), fate.receipt().map(Executed::height).orElse(0L));
+            isUnderWay = false;
+        } catch (OperationRejectedException rejected) {
+            if (wasRepeated.get()) {
+                throw new LedgerBusyException(
+                        "the transaction may be final, although a repetition got " + rejected.getMessage());
             }
             isUnderWay = false;
-        } catch (OperationRejectedException neverAccepted) {
-            isUnderWay = false;
-            throw neverAccepted;
+            throw rejected;
         } finally {
             if (!isUnderWay) {
                 freeLanes.addFirst(lane);
@@ -103,10 +118,11 @@ public final class TransactionSender {
         return fate.receipt().flatMap(Executed::result);
     }
 
-    private Transaction.Builder draft(int lane, ContractCodec codec, Call<?> call) {
-        NextInLane next = read(NextInLane.class, sender.get("/v1/accounts/" + account + "/lanes/" + lane));
+    private Transaction.Builder draft(FreeLane lane, ContractCodec codec, Call<?> call) {
+        String path = "/v1/accounts/" + account + "/lanes/" + lane.number();
+        NextInLane next = read(NextInLane.class, sender.get(path, lane.height()));
         return Transaction.builder(chainId, account)
-                .place(lane, next.sequence())
+                .place(lane.number(), next.sequence())
                 .validUntil(next.validUntil())
                 .call(codec.id(), codec.encode(call))
                 .resourceLimit(next.resourceLimit());
@@ -150,8 +166,8 @@ public final class TransactionSender {
                 TransactionCodec.sign(body, List.of(key)).witnesses());
     }
 
-    private Fate submit(SignedBody signed) {
-        return read(Fate.class, sender.postTo("/v1/transactions", TypedJson.write(signed)));
+    private Fate submit(SignedBody signed, AtomicBoolean wasRepeated) {
+        return read(Fate.class, sender.submit(TypedJson.write(signed), () -> wasRepeated.set(true)));
     }
 
     private static <T> T read(Class<T> type, String json) {

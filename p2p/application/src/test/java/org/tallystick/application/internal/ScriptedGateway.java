@@ -27,11 +27,14 @@ import org.tallystick.testkit.MockSigner;
 final class ScriptedGateway implements AutoCloseable {
     static final Signer KEY = MockSigner.numbered(1);
 
+    /** In place of a status: the connection closes without an answer. */
+    static final int HANG_UP = 0;
+
     final List<Received> received = new CopyOnWriteArrayList<>();
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
     private final HttpServer server;
 
-    record Received(String path, String authorization, String body) {}
+    record Received(String path, String authorization, String minHeight, String body) {}
 
     private record Answer(int status, String body) {}
 
@@ -62,8 +65,12 @@ final class ScriptedGateway implements AutoCloseable {
             received.add(new Received(
                     exchange.getRequestURI().getPath(),
                     exchange.getRequestHeaders().getFirst("authorization"),
+                    exchange.getRequestHeaders().getFirst("ledger-min-height"),
                     new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
             Answer answer = Objects.requireNonNullElse(answers.poll(), new Answer(418, "one request too many"));
+            if (answer.status() == HANG_UP) {
+                return;
+            }
             byte[] body = answer.body().getBytes(UTF_8);
             exchange.getResponseHeaders().set("location", "/elsewhere");
             exchange.getResponseHeaders().set("connection", "close");

@@ -12,6 +12,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
@@ -27,7 +30,7 @@ import org.tallystick.model.LedgerException;
 
 class TransactionSenderTest {
     private static final String NEXT = "{'sequence':'0','validUntil':'2030-01-01T00:00:00Z','resourceLimit':'9'}";
-    private static final String SUCCEEDED = "{'status':'SUCCEEDED','receipt':{'result':'done'}}";
+    private static final String SUCCEEDED = "{'status':'SUCCEEDED','receipt':{'height':'7','result':'done'}}";
     private static final String FAULT = "{'reason':'INTERNAL','detail':''}";
     private static final ContractCodec CODEC = new DossierContract().codec();
     private static final Call<?> CALL = new DossierContract.Discard(
@@ -66,7 +69,7 @@ class TransactionSenderTest {
 
     @Test
     void aRevertAndARejectionHaveTheirReasonsAndFreeTheLane() {
-        gateway.then(200, NEXT).then(200, "{'status':'REVERTED','receipt':{'revert':{'name':'NoDraft'}}}");
+        gateway.then(200, NEXT).then(200, "{'status':'REVERTED','receipt':{'height':'7','revert':{'name':'NoDraft'}}}");
         assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessage("NoDraft");
         gateway.then(200, NEXT).then(422, "{'reason':'EXPIRED','detail':''}");
         assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessage("EXPIRED");
@@ -80,6 +83,37 @@ class TransactionSenderTest {
         assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerException.class);
 
         assertThat(nextLane()).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {202, 502, ScriptedGateway.HANG_UP})
+    void aRejectionAfterAnAttemptThatAnotherNodeMayHaveTakenLeavesTheFateUnknown(int first) {
+        gateway.then(200, NEXT).then(first, "{}").then(422, "{'reason':'NOT_ADMITTED','detail':''}");
+        assertThatThrownBy(() -> sender.send(CODEC, CALL))
+                .isInstanceOf(LedgerBusyException.class)
+                .hasMessageContaining("NOT_ADMITTED");
+
+        assertThat(nextLane()).isEqualTo("1");
+    }
+
+    @Test
+    void aNodeThatLacksTheLastTransactionOfALaneIsNotAskedForTheNext() {
+        nextLane();
+        gateway.received.clear();
+        gateway.then(503, "{'reason':'BEHIND','detail':''}").then(200, NEXT).then(200, SUCCEEDED);
+        sender.send(CODEC, CALL);
+
+        assertThat(gateway.received)
+                .extracting(ScriptedGateway.Received::minHeight)
+                .startsWith("7", "7");
+    }
+
+    @Test
+    void aTransactionWithARefusedTokenIsNotRepeated() {
+        gateway.then(200, NEXT).then(401, "{'reason':'EXPIRED','detail':''}");
+
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessageContaining("status 401");
+        assertThat(gateway.received).hasSize(2);
     }
 
     @Test
