@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One client floods a real nginx with unfinished requests, in a network namespace of the test's own. */
+/** One client floods a real nginx with unfinished requests. The firewall's rules get a network namespace of their own. */
 class ProxyFirewallIT {
     private static final String NGINX = """
             user root root;
@@ -45,6 +46,35 @@ class ProxyFirewallIT {
             curl -s --noproxy '*' --max-time 30 --interface 127.0.0.2 http://127.0.0.1:443/page || echo shut out
             """;
 
+    /** Plays a gateway that answers only the other client. Two pings show that nginx has taken up a connection's requests. */
+    private static final String HTTP2_FLOOD = """
+            import { once } from 'node:events';
+            import { createServer } from 'node:http';
+            import { connect } from 'node:http2';
+            import { createConnection } from 'node:net';
+            const [proxy, gateway] = process.argv.slice(1).map(Number);
+            const server = createServer((request, response) => request.method === 'GET' && response.end());
+            await once(server.listen(gateway, '127.0.0.1'), 'listening');
+            function open(localAddress) {
+              const socket = createConnection({ host: '127.0.0.1', port: proxy, localAddress });
+              return connect('http://127.0.0.1', { createConnection: () => socket }).on('error', () => {});
+            }
+            const next = (emitter, event) => new Promise((resolve) => emitter.on(event, resolve).on('close', resolve));
+            for (let count = 0; count < 20; count++) {
+              const flood = open('127.0.0.1');
+              await next(flood, 'remoteSettings');
+              for (let i = 0; i < flood.remoteSettings.maxConcurrentStreams && !flood.destroyed; i++) {
+                flood.request({ ':method': 'POST', ':path': '/app/Pay' }).on('error', () => {});
+              }
+              for (let i = 0; i < 2 && !flood.destroyed; i++) {
+                await new Promise((resolve) => flood.ping(resolve));
+              }
+            }
+            const answer = await next(open('127.0.0.2').request().on('error', () => {}), 'response');
+            console.log(answer?.[':status'] === 200 ? 'served' : 'shut out');
+            process.exit();
+            """;
+
     @TempDir
     private Path directory;
 
@@ -62,6 +92,21 @@ class ProxyFirewallIT {
         assertThat(Programs.run(inNamespace(FLOOD, attacker))).contains("shut out");
         assertThat(Programs.run(inNamespace("nft -f rules; nft -f rules\n" + FLOOD, attacker)))
                 .endsWith("served");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nginx.conf", "nginx-ledgers.conf"})
+    void aFewConnectionsOfHttp2LeaveRoomForAnotherClient(String file) throws Exception {
+        String proxy = Integer.toString(Nginx.freePort());
+        String gateway = Integer.toString(Nginx.freePort());
+        Map<String, String> replacements = Map.of(
+                "listen 443 ssl http2", "listen 127.0.0.1:" + proxy + " http2",
+                "/etc/ssl/tallystick/", "",
+                "server 127.0.0.1:8640", "server 127.0.0.1:" + gateway);
+        try (Nginx nginx = new Nginx(directory, Nginx.shipped(file, replacements))) {
+            ProcessBuilder flood = new ProcessBuilder("node", "--input-type=module", "-e", HTTP2_FLOOD, proxy, gateway);
+            assertThat(Programs.run(flood)).contains("served");
+        }
     }
 
     /** All that the script starts ends with it. */
