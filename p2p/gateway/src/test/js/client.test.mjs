@@ -114,6 +114,21 @@ test('a rejection is certain at the first attempt, and indeterminate after it', 
   assert.equal((await client.submit(transaction)).id, transaction.id);
 });
 
+test('a browser may repeat a POST unnoticed, so there only the rejection of a check is certain', async (context) => {
+  Reflect.set(globalThis, 'location', new URL(URL_OF_GATEWAY));
+  context.after(() => Reflect.deleteProperty(globalThis, 'location'));
+  const rejection = () => problem(422, 'NOT_ADMITTED');
+  const answers = [rejection(), Response.json({}), rejection(), problem(429, 'BUSY'), Response.json(SUCCESS)];
+  const { client, requests } = await clientWith(context, ...answers);
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'NOT_ADMITTED' });
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'INDETERMINATE' });
+  assert.equal((await client.call('token', 'Issue', ISSUE)).status, 'SUCCEEDED');
+  assert.deepEqual(
+    requests.map(({ url }) => url.pathname),
+    ['/v1/checks', '/v1/checks', '/v1/transactions', '/v1/checks', '/v1/transactions'],
+  );
+});
+
 test('after a call no older answer is taken, until the ledger says that it has lost blocks', async (context) => {
   const answers = [Response.json(SUCCESS), problem(503, 'BEHIND'), problem(409, 'LOST_HISTORY'), Response.json({})];
   const { client, requests } = await clientWith(context, ...answers);

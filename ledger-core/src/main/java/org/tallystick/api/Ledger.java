@@ -58,6 +58,12 @@ public interface Ledger extends AutoCloseable {
      */
     CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client);
 
+    /**
+     * Why this node would reject a transaction now; empty if it would take it, or has it pending. Submits nothing, but counts and
+     * warns of a lasting rejection as {@link #relay} does. Verifies the signatures and reads the store on the calling thread.
+     */
+    Optional<Rejection> check(SignedTransaction transaction);
+
     /** The last final block of this node. */
     BlockRef head();
 

@@ -213,7 +213,7 @@ public final class TransactionAdmission {
      * Whether a payer is this node's organisation. Of relayed transactions, health warns only about those: else any member
      * could keep a warning on the nodes of all others by sending more than its share.
      */
-    private boolean isOwn(Payer payer) {
+    boolean isOwn(Payer payer) {
         return !payers.hasMembers() || payer.organisation().equals(payers.lastKnownOrganisationOf(self));
     }
 
@@ -312,7 +312,7 @@ public final class TransactionAdmission {
                 && checks.checkForm(transaction).isEmpty();
     }
 
-    private Optional<Rejection> objection(EncodedTransaction transaction) {
+    Optional<Rejection> objection(EncodedTransaction transaction) {
         return mempool.objection(transaction, chain::head, clock.now(), clock.steady());
     }
 

@@ -30,6 +30,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.RecoveryResult;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.RecoveryCertificate;
@@ -45,6 +46,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.mempool.DryRun;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.PollingKeeper;
@@ -116,6 +118,15 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
         return admit(transaction, Optional.of(client));
+    }
+
+    @Override
+    public Optional<Rejection> check(SignedTransaction transaction) {
+        if (owner.isClosed()) {
+            throw new LedgerClosedException();
+        }
+        NodeParts now = node();
+        return new DryRun(now.lifecycle(), now.admission(), owner.meters().rejections).check(transaction);
     }
 
     private CompletableFuture<SubmitResult> admit(SignedTransaction transaction, Optional<String> client) {

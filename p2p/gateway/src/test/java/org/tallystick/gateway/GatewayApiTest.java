@@ -160,6 +160,20 @@ class GatewayApiTest extends GatewayFixture {
     }
 
     @Test
+    void aCheckRejectsAsASubmissionDoesAndSubmitsNothing() {
+        open();
+        Object checked = signed("Withdraw", Map.of("order", 7), FAMILY);
+        assertThat(described(post("/v1/checks", checked)).has("id")).isTrue();
+        assertThat(outcome(post("/v1/checks", signed("Withdraw", Map.of("order", 7), FOUNDATION))))
+                .isEqualTo("422 BAD_SIGNATURE");
+
+        Object inItsPlace = signed("Withdraw", Map.of("order", 8), FAMILY);
+        assertThat(outcome(post("/v1/transactions", inItsPlace))).isEqualTo("200");
+        assertThat(outcome(post("/v1/checks", checked))).isEqualTo("422 SEQUENCE_USED");
+        assertThat(get("/metrics").body()).contains("tallystick_transactions_total 1\n", "SEQUENCE_USED");
+    }
+
+    @Test
     void failuresHaveTheReasonsThatJavaGives() {
         open();
         assertThat(outcome(post("/v1/transactions", signed("Withdraw", Map.of("order", 7), FOUNDATION))))

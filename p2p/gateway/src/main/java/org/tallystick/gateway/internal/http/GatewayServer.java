@@ -97,7 +97,7 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
     private List<Route> routes(
             Optional<RelayRoutes> relay, Optional<WebApplication> application, GatewayTimeouts timeouts) {
         List<Route> routes = new ArrayList<>();
-        routes.add(new SubmitRoute(ledger, budgets, readers).route());
+        routes.addAll(new SubmitRoute(ledger, budgets, readers).routes());
         routes.addAll(new DraftRoutes(ledger).routes());
         routes.addAll(nodeRoutes.routes());
         routes.addAll(new ChainRoutes(ledger).routes());

@@ -146,6 +146,9 @@ public final class Documents {
             List<TransactionSignature> signatures,
             Optional<List<TransactionSignature>> sponsorSignatures) {}
 
+    /** A transaction that the node would take, and has not been given. */
+    public record CheckedTransaction(Hash id) {}
+
     /** The status of a transaction. The first three are final. */
     public enum Standing {
         SUCCEEDED,

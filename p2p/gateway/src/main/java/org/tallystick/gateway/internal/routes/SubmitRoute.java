@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.reply.Documents.CheckedTransaction;
 import org.tallystick.gateway.internal.reply.Documents.Standing;
 import org.tallystick.gateway.internal.reply.Documents.Submission;
 import org.tallystick.gateway.internal.reply.Documents.TransactionDocument;
@@ -66,7 +68,21 @@ public final class SubmitRoute {
         this.documents = new DocumentMaker(ledger);
     }
 
-    public Route route() {
+    public List<Route> routes() {
+        return List.of(submitRoute(), checkRoute());
+    }
+
+    private Route checkRoute() {
+        return Route.post("/v1/checks")
+                .id("check")
+                .summary("Rejects a signed transaction as a submission would be rejected, but never submits it")
+                .accepts(Submission.class)
+                .access(RouteAccess.CLIENT)
+                .on(RouteWorker.QUERIES)
+                .answerJson(CheckedTransaction.class, this::check);
+    }
+
+    private Route submitRoute() {
         return Route.post("/v1/transactions")
                 .id("submit")
                 .summary("Submits a signed transaction and waits until it is final; sending it again is harmless")
@@ -83,6 +99,15 @@ public final class SubmitRoute {
         Optional<String> detail = Optional.of(why + "; submit the same transaction again");
         return HttpAnswer.json(
                 HttpStatus.ACCEPTED, new TransactionDocument(id, Standing.INDETERMINATE, detail, Optional.empty()));
+    }
+
+    private CheckedTransaction check(AuthorizedRequest request) throws MalformedException {
+        EncodedTransaction signed = readSubmission(request);
+        Optional<Rejection> rejection = ledger.check(signed.transaction());
+        if (rejection.isPresent()) {
+            throw problemOf(rejection.get());
+        }
+        return new CheckedTransaction(signed.id());
     }
 
     private CompletableFuture<HttpAnswer> submit(AuthorizedRequest request) throws MalformedException {
@@ -153,8 +178,7 @@ public final class SubmitRoute {
         if (waiter == null) {
             throw HttpProblem.clientGone();
         } else if (result instanceof SubmitResult.Rejected rejected) {
-            Rejection rejection = rejected.rejection();
-            throw new HttpProblem(statusOf(rejection), rejection.reason().name(), rejection.message());
+            throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {
             throw new HttpProblem(HttpStatus.CONFLICT, "DROPPED", dropped.reason());
         } else if (result instanceof SubmitResult.Indeterminate unknown) {
@@ -164,6 +188,10 @@ public final class SubmitRoute {
         boolean isFirst = waiter.equals(firstWaitersById.get(id));
         waiter.progress().setMadeFinal(isFirst && receipt.height() > waiter.headHeight());
         return HttpAnswer.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
+    }
+
+    private static HttpProblem problemOf(Rejection rejection) {
+        return new HttpProblem(statusOf(rejection), rejection.reason().name(), rejection.message());
     }
 
     private static HttpStatus statusOf(Rejection rejection) {

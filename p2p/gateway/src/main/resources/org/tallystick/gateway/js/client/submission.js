@@ -1,5 +1,5 @@
 // Brings a signed transaction to a known outcome, without ever letting it happen twice.
-import { isTransient, pause } from './connection.js';
+import { isTransient, pause, readJson } from './connection.js';
 import { LedgerError, check } from './errors.js';
 import { agreeOnFee } from './fees.js';
 import { signTransaction } from './signing.js';
@@ -29,6 +29,7 @@ import { signTransaction } from './signing.js';
 
 const SUBMIT_PATIENCE_MILLIS = 150_000;
 const SUBMIT_RETRY_MILLIS = 1_000;
+const CHECK_PATIENCE_MILLIS = 5_000;
 const MAX_CONCURRENT_CALLS = 64;
 const FREE_LANE_POLL_MILLIS = 20;
 
@@ -111,7 +112,35 @@ export async function signAndSubmit(connection, caller, { lane, contract, call, 
   if (offer?.fee && payment.sponsor) {
     transaction.sponsorSignatures = await payment.sponsor.sign({ ...transaction });
   }
-  return submitUntilFinal(connection, transaction, { isNew: true });
+  const isSentOnce = fetchSendsOnce();
+  if (!isSentOnce) {
+    await checkBeforeSending(connection, transaction);
+  }
+  return submitUntilFinal(connection, transaction, { isNew: isSentOnce });
+}
+
+/** Only the fetch of Node is known to send a POST once. Browsers repeat it unnoticed when a connection breaks. */
+function fetchSendsOnce() {
+  return !globalThis.location && Boolean(Reflect.get(globalThis, 'process')?.versions?.undici);
+}
+
+/**
+ * Asks whether a node would reject a transaction. That rejection is certain however often the question has arrived,
+ * since no node takes the transaction. A slow or busy gateway does not hold up the call, which may be urgent.
+ * @param {Connection} connection
+ * @param {SignedTransaction} transaction
+ * @throws {LedgerError} the rejection
+ */
+async function checkBeforeSending(connection, { body, signatures, sponsorSignatures }) {
+  const question = JSON.stringify({ body, signatures, sponsorSignatures });
+  try {
+    const response = await connection.requestOnce('/v1/checks', question, AbortSignal.timeout(CHECK_PATIENCE_MILLIS));
+    await connection.orUnreachable(readJson(response));
+  } catch (error) {
+    if (!isTransient(/** @type {LedgerError} */ (error))) {
+      throw error;
+    }
+  }
 }
 
 /**
@@ -146,7 +175,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
  * have reached other nodes, so the outcome is INDETERMINATE.
  * @param {Connection} connection
  * @param {SignedTransaction} transaction
- * @param {{isNew: boolean}} history whether the transaction was signed just now
+ * @param {{isNew: boolean}} history whether the transaction was signed just now, and its first attempt arrives only once
  * @returns {Promise<FinalTransaction>}
  */
 export async function submitUntilFinal(connection, transaction, { isNew }) {
