@@ -122,12 +122,24 @@ public final class OperationSender {
         return until("an answer from " + path, patience, () -> {
             try {
                 return once(path, json, beforeAttempt);
-            } catch (HttpRetryException refused) { // the JDK keeps no body of a 401 for a request that it cannot repeat
-                throw new LedgerException("status " + refused.responseCode() + ": the token is refused", refused);
+            } catch (HttpRetryException refused) {
+                throw reasonOf(refused);
             } catch (IOException away) {
                 return Optional.empty();
             }
         });
+    }
+
+    /** Shows the token again, in a request that the JDK can repeat and that has no effect. */
+    private LedgerException reasonOf(HttpRetryException refused) {
+        try {
+            once("/v1/checks", Optional.of(Bytes.utf8("{}")), http -> {});
+        } catch (LedgerException withReason) {
+            return withReason;
+        } catch (IOException | IllegalArgumentException | OperationRejectedException noReason) {
+            refused.addSuppressed(noReason);
+        }
+        return new LedgerException("status " + refused.responseCode() + ": the token is refused", refused);
     }
 
     private Optional<String> once(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
@@ -154,6 +166,10 @@ public final class OperationSender {
         int status = timed.status();
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+            if (in == null && status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                throw new HttpRetryException(
+                        "the JDK keeps no body of a 401 for a request that it cannot repeat", status);
+            }
             String text = in == null ? "" : new String(timed.read(in, MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
             if (status != HttpURLConnection.HTTP_OK && !WORTH_REPEATING.contains(status)) {
                 throw faultOf(status, text);

@@ -98,11 +98,12 @@ public final class TransactionSender {
             isUnderWay = false;
         } catch (OperationRejectedException rejected) {
             if (wasRepeated.get()) {
-                throw new LedgerBusyException(
-                        "the transaction may be final, although a repetition got " + rejected.getMessage());
+                throw mayBeFinal(rejected);
             }
             isUnderWay = false;
             throw rejected;
+        } catch (LedgerException refused) {
+            throw wasRepeated.get() && !(refused instanceof LedgerBusyException) ? mayBeFinal(refused) : refused;
         } finally {
             if (!isUnderWay) {
                 freeLanes.addFirst(lane);
@@ -116,6 +117,11 @@ public final class TransactionSender {
             throw new LedgerException("the transaction has ended as " + fate.status());
         }
         return fate.receipt().flatMap(Executed::result);
+    }
+
+    private static LedgerBusyException mayBeFinal(RuntimeException answer) {
+        return new LedgerBusyException(
+                "the transaction may be final, although a repetition got " + answer.getMessage());
     }
 
     private Transaction.Builder draft(FreeLane lane, ContractCodec codec, Call<?> call) {

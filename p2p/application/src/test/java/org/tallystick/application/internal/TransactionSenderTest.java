@@ -109,11 +109,23 @@ class TransactionSenderTest {
     }
 
     @Test
-    void aTransactionWithARefusedTokenIsNotRepeated() {
-        gateway.then(200, NEXT).then(401, "{'reason':'EXPIRED','detail':''}");
+    void aTransactionWithARefusedTokenHasItsReasonAndIsNotRepeated() {
+        String expired = "{'reason':'EXPIRED','detail':'set the clock'}";
+        gateway.then(200, NEXT).then(401, expired).then(401, expired);
 
-        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessageContaining("status 401");
-        assertThat(gateway.received).hasSize(2);
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessage("status 401, EXPIRED: set the clock");
+        assertThat(gateway.received)
+                .extracting(ScriptedGateway.Received::path)
+                .hasSize(3)
+                .containsOnlyOnce("/v1/transactions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403, 404})
+    void aRefusalOfARepetitionByAGatewayOrProxyLeavesTheFateUnknown(int status) {
+        gateway.then(200, NEXT).then(502, "{}").then(status, "{'reason':'MissingRole','detail':''}");
+
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerBusyException.class);
     }
 
     @Test
