@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { setImmediate as settle } from 'node:timers/promises';
 import { runInNewContext } from 'node:vm';
 import { installForOfflineUse } from '#kit/install.js';
 
@@ -61,6 +62,33 @@ async function install(context, fetched) {
 }
 
 /**
+ * Starts the service worker.
+ * @param {(request: any) => Promise<Response>} fetch the network
+ * @param {(request: any) => Response | undefined} match the copies
+ * @param {(callback: () => void) => void} setTimeout
+ * @returns {(request: object) => Promise<Response> | undefined} undefined if it leaves a request to the browser
+ */
+function startWorker(fetch, match, setTimeout = () => {}) {
+  /** @type {Function} */
+  let onFetch;
+  const addEventListener = (/** @type {string} */ _, /** @type {Function} */ listener) => {
+    onFetch = listener;
+  };
+  runInNewContext(sourceOf(`${APP}offline.js`), { addEventListener, fetch, Response, setTimeout, caches: { match } });
+  return (request) => {
+    /** @type {Promise<Response> | undefined} */
+    let answer;
+    onFetch({
+      request,
+      respondWith: (/** @type {Promise<Response>} */ response) => {
+        answer = response;
+      },
+    });
+    return answer;
+  };
+}
+
+/**
  * Hands the service worker one request.
  * @param {string} method
  * @param {() => Promise<Response>} fetch the network
@@ -68,17 +96,7 @@ async function install(context, fetched) {
  * @returns {Promise<Response> | undefined} undefined if the worker leaves the request to the browser
  */
 function askWorker(method, fetch, copy) {
-  /** @type {Promise<Response> | undefined} */
-  let answer;
-  const event = {
-    request: { method },
-    respondWith(/** @type {Promise<Response>} */ response) {
-      answer = response;
-    },
-  };
-  const addEventListener = (/** @type {string} */ _, /** @type {Function} */ listener) => listener(event);
-  runInNewContext(sourceOf(`${APP}offline.js`), { addEventListener, fetch, Response, caches: { match: () => copy } });
-  return answer;
+  return startWorker(fetch, () => copy)({ method });
 }
 
 test('every module of the till and of the client is copied once, and no operation is', async (context) => {
@@ -117,4 +135,50 @@ test('the service worker answers with the copy only while the gateway cannot be 
     askWorker('POST', async () => fresh, copy),
     undefined,
   );
+});
+
+test('the service worker waits for a slow gateway, but only once for a silent one', async () => {
+  const [copy, fresh] = [new Response('copy'), new Response('fresh')];
+  /** @type {((response: Response) => void)[]} */
+  const asked = [];
+  /** @type {(() => void)[]} */
+  const timers = [];
+  const network = () => new Promise((resolve) => asked.push(resolve));
+  const worker = startWorker(
+    network,
+    () => copy,
+    (timer) => timers.push(timer),
+  );
+  const get = () => worker({ method: 'GET' });
+  const soFar = (/** @type {unknown} */ answer) => Promise.race([answer, settle('waiting')]);
+  const endPatience = () => timers.splice(0).forEach((timer) => timer());
+
+  const [first, second] = [get(), get()];
+  asked[0](fresh);
+  assert.equal(await soFar(first), fresh);
+  const third = get();
+  await settle();
+  asked[1](fresh);
+  assert.equal(await soFar(second), fresh);
+  endPatience();
+  assert.equal(await soFar(third), 'waiting');
+
+  endPatience();
+  assert.equal(await soFar(third), copy);
+  assert.equal(await soFar(get()), copy);
+
+  asked[2](fresh);
+  await settle();
+  assert.equal(await soFar(get()), 'waiting');
+});
+
+test('no copy is renewed from an old copy, which would mix two releases', async () => {
+  const copy = new Response('copy');
+  const worker = startWorker(
+    () => Promise.reject(new TypeError('offline')),
+    () => copy,
+  );
+
+  assert.equal(worker({ method: 'GET', url: `${APP}app.js`, destination: '' }), undefined);
+  assert.equal(await worker({ method: 'GET', url: `${APP}app.js`, destination: 'script' }), copy);
 });
