@@ -264,6 +264,9 @@ class TownTillIT extends TownBrowser {
 
         scan(till, card.code().text());
         type(till, "pin", card.pin());
+        assertThat(till.getAttribute("[name=pin]", "autocomplete"))
+                .as("or the browser offers to save it")
+                .isEqualTo("one-time-code");
         charge(till, "11");
         look(till, "At most 10 visits", "till-pin");
         charge(till, "1");

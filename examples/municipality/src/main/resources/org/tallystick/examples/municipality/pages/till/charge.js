@@ -55,8 +55,10 @@ export function chargeCard(option, { autofocus, onEnd }) {
   );
 }
 
+/** Browsers ignore `autocomplete="off"` on a password, and would offer the shop to save its customer's PIN. */
 function pinField() {
-  return inputField(t('charge.pin'), 'pin', { type: 'password', inputmode: 'numeric', pattern: '\\d{4,6}' });
+  const secret = { type: 'password', autocomplete: 'one-time-code' };
+  return inputField(t('charge.pin'), 'pin', { ...secret, inputmode: 'numeric', pattern: '\\d{4,6}' });
 }
 
 /**
