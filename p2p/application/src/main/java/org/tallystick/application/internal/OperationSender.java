@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 
 /** Posts operations to a gateway with a reader's token, again and again until there is an answer. Safe for use by several threads. */
 public final class OperationSender {
@@ -43,6 +45,9 @@ public final class OperationSender {
     private static final Set<Integer> WORTH_REPEATING = Set.of(202, 409, 429, 502, 503, 504);
 
     private record ProblemDocument(String reason, String detail, Optional<Map<String, Object>> values) {}
+
+    /** A success, or an answer that is worth repeating. */
+    private record Answer(int status, String text) {}
 
     private final URI gateway;
     private final Clock clock;
@@ -65,10 +70,10 @@ public final class OperationSender {
 
     /** Asks until there is a value, with pauses that grow. No attempt begins after three minutes. */
     public static <T> T until(String what, Supplier<Optional<T>> attempt) {
-        return until(what, PATIENCE, attempt);
+        return until(() -> what, PATIENCE, attempt);
     }
 
-    private static <T> T until(String what, Duration patience, Supplier<Optional<T>> attempt) {
+    private static <T> T until(Supplier<String> what, Duration patience, Supplier<Optional<T>> attempt) {
         long pause = FIRST_PAUSE.toNanos();
         long began = SystemRuntime.CLOCK.millis();
         while (SystemRuntime.CLOCK.millis() - began < patience.toMillis()
@@ -80,7 +85,7 @@ public final class OperationSender {
             LockSupport.parkNanos(pause);
             pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
         }
-        throw new LedgerBusyException("waited in vain for " + what);
+        throw new LedgerBusyException("waited in vain for " + what.get());
     }
 
     /** The JSON of the answer. */
@@ -119,15 +124,32 @@ public final class OperationSender {
     }
 
     private String request(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt) {
-        return until("an answer from " + path, patience, () -> {
+        AtomicReference<String> last = new AtomicReference<>("the gateway could not be reached");
+        return until(() -> "an answer from " + path + " (" + last.get() + ")", patience, () -> {
             try {
-                return once(path, json, beforeAttempt);
+                Answer answer = once(path, json, beforeAttempt);
+                if (answer.status() == HttpURLConnection.HTTP_OK) {
+                    return Optional.of(answer.text());
+                }
+                last.set(describe(answer));
+                return Optional.empty();
             } catch (HttpRetryException refused) {
                 throw reasonOf(refused);
             } catch (IOException away) {
                 return Optional.empty();
             }
         });
+    }
+
+    private static String describe(Answer answer) {
+        String status = "the last had the status " + answer.status();
+        try {
+            return status + ": "
+                    + SafeText.line(TypedJson.readStored(ProblemDocument.class, answer.text())
+                            .detail());
+        } catch (MalformedException e) {
+            return status;
+        }
     }
 
     /** Shows the token again, in a request that the JDK can repeat and that has no effect. */
@@ -142,7 +164,7 @@ public final class OperationSender {
         return new LedgerException("status " + refused.responseCode() + ": the token is refused", refused);
     }
 
-    private Optional<String> once(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
+    private Answer once(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
             throws IOException {
         URI target = URI.create(gateway.toString().replaceAll("/+$", "") + path);
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
@@ -156,7 +178,7 @@ public final class OperationSender {
         return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json));
     }
 
-    private static Optional<String> exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
+    private static Answer exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
             throws IOException {
         if (json.isPresent()) {
             http.setRequestProperty("content-type", "application/json");
@@ -174,7 +196,7 @@ public final class OperationSender {
             if (status != HttpURLConnection.HTTP_OK && !WORTH_REPEATING.contains(status)) {
                 throw faultOf(status, text);
             }
-            return status == HttpURLConnection.HTTP_OK ? Optional.of(text) : Optional.empty();
+            return new Answer(status, text);
         }
     }
 

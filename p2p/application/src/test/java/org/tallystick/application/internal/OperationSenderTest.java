@@ -91,6 +91,20 @@ class OperationSenderTest {
     }
 
     @Test
+    void aRequestThatIsGivenUpSaysWhatTheGatewayLastAnswered() {
+        String busy = "{'reason': 'Busy', 'detail': 'the lists are behind the ledger'}";
+        gateway.then(503, busy).then(503, busy);
+
+        try {
+            assertThatThrownBy(() -> sender.submit("{}", Thread.currentThread()::interrupt))
+                    .isInstanceOf(LedgerBusyException.class)
+                    .hasMessageContaining("status 503: the lists are behind the ledger");
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    @Test
     void aTokenServesUntilItsLastMinute() {
         AtomicReference<Instant> now = new AtomicReference<>();
         InstantSource time = now::get;

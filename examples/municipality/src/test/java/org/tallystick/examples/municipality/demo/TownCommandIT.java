@@ -22,6 +22,7 @@ import org.tallystick.node.cluster.ChildJvm;
 /** The demonstration's command in a process of its own. */
 @Timeout(900)
 class TownCommandIT {
+    private static final int WARNINGS_SHOWN = 10;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     @TempDir
@@ -53,7 +54,20 @@ class TownCommandIT {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(() -> moment.getAsBoolean() || !town.isAlive());
-        assertThat(town.isAlive()).as("%s%n%s", printed, errors()).isTrue();
+        assertThat(town.isAlive())
+                .as("%s%n%s%n%s", printed, errors(), warnings())
+                .isTrue();
+    }
+
+    /** The last ones of the town's log, which is deleted with the test's directory. */
+    private List<String> warnings() throws IOException {
+        Path log = directory.resolve("town").resolve("town.log");
+        List<String> warnings = new String(
+                        Files.exists(log) ? Files.readAllBytes(log) : new byte[0], StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains("WARN") || line.contains("Exception"))
+                .toList();
+        return warnings.subList(Math.max(0, warnings.size() - WARNINGS_SHOWN), warnings.size());
     }
 
     /** Each start gets a little further than the one before. */
