@@ -87,6 +87,7 @@ module org.tallystick.core {
             org.tallystick.anchor,
             org.tallystick.ballot,
             org.tallystick.node,
+            org.tallystick.projection,
             org.tallystick.storage;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,

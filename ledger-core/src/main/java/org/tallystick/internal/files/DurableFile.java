@@ -71,6 +71,17 @@ public final class DurableFile {
         } finally {
             Files.deleteIfExists(draft);
         }
+        syncName(file);
+    }
+
+    /** As {@link #replace}, for a draft that other code has written and closed. */
+    public static void replaceBy(Path file, Path draft) throws IOException {
+        sync(draft, StandardOpenOption.WRITE);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        syncName(file);
+    }
+
+    private static void syncName(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {
             // The name, too, must survive a loss of power; only POSIX systems let a directory be synced.

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -18,7 +21,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
-/** The index of dossiers when the node is set back to a backup, and its database is not. */
+/** The index of dossiers when the node or its database has lost something. */
 class DossierIndexTest {
     private Club club;
 
@@ -56,6 +59,25 @@ class DossierIndexTest {
             club.asTask((kit, clerk) -> assertThat(kit.dossiers().search(Vendor.class, "bakker", 5))
                     .extracting(Version::value)
                     .containsExactly(new Vendor("Bakker")));
+        }
+    }
+
+    @Test
+    void termsThatACrashOfTheDatabaseHasLostAreFoundAgain(@TempDir Path directory) throws IOException, SQLException {
+        try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
+            fixture.open(UnaryOperator.identity());
+            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            club.asTask((kit, clerk) -> assertThat(drafts(kit)).hasSize(1));
+            Path database = fixture.stop(0).resolveSibling("sql-0");
+            try (Connection lists =
+                            SqlProjection.embedded(database).dataSource().getConnection();
+                    Statement statement = lists.createStatement()) {
+                statement.execute("delete from kit_terms; checkpoint sync; shutdown immediately");
+            }
+
+            fixture.start(0);
+
+            club.asTask((kit, clerk) -> assertThat(drafts(kit)).hasSize(1));
         }
     }
 

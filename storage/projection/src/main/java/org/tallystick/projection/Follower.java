@@ -41,10 +41,12 @@ final class Follower {
     /**
      * What a follower writes to.
      *
+     * @param crashes as {@link SqlProjection#crashes()}
      * @param creations run at the start of the first turn, and after each failure
      */
     record Target(
             DataSource source,
+            long crashes,
             String prefix,
             List<DerivedRows.Reference> derived,
             List<Callable<?>> creations,
@@ -223,7 +225,14 @@ final class Follower {
             try (SqlSession sql = new SqlSession(connection, target.prefix(), SqlSession.WRITER_TIMEOUT_MS)) {
                 BooleanSupplier mustStop = () -> cancelled || watch.isBrokenOff();
                 return follow(
-                        new ProjectionTracker(ledger, sql, target.derived(), mustStop, runtime::nanoTime, this::pause),
+                        new ProjectionTracker(
+                                ledger,
+                                sql,
+                                target.crashes(),
+                                target.derived(),
+                                mustStop,
+                                runtime::nanoTime,
+                                this::pause),
                         sql,
                         watch);
             } finally {

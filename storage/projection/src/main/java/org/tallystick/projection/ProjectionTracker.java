@@ -63,6 +63,7 @@ final class ProjectionTracker {
     ProjectionTracker(
             Ledger ledger,
             SqlSession sql,
+            long crashes,
             List<DerivedRows.Reference> references,
             BooleanSupplier cancelled,
             LongSupplier nanoTime,
@@ -70,7 +71,7 @@ final class ProjectionTracker {
         this.ledger = ledger;
         this.sql = sql;
         this.position = new SqlPosition(sql, ledger);
-        this.writer = new SqlWriter(ledger, sql, position, cancelled);
+        this.writer = new SqlWriter(ledger, sql, position, crashes, cancelled);
         this.derived = new DerivedRows(sql, position, references, pauseMillis);
         this.nanoTime = nanoTime;
     }

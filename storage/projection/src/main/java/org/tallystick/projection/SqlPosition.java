@@ -17,7 +17,7 @@ final class SqlPosition {
     static final String TABLE = "position";
     static final String COLUMNS = "id integer primary key, chain_id varchar(64) not null, block_height bigint not null,"
             + " block_hash varchar(64) not null, events_height bigint not null, skipped_blocks bigint not null,"
-            + " sole_validator boolean not null";
+            + " sole_validator boolean not null, crashes bigint default 0 not null";
     static final String BLOCKS = "blocks";
     static final String BLOCKS_COLUMNS = "block_height bigint primary key, block_hash varchar(64) not null";
 
@@ -119,6 +119,15 @@ final class SqlPosition {
                 mark.events(),
                 mark.skipped(),
                 isSoleValidator());
+    }
+
+    /** Stores {@link SqlProjection#crashes()}, and returns whether the rows were written with another number. */
+    boolean noteCrashes(long crashes) throws SQLException {
+        boolean isNew = sql.finds("select 1 from " + sql.prefixed(TABLE) + " where crashes <> ?", crashes);
+        if (isNew) {
+            sql.execute("update " + sql.prefixed(TABLE) + " set crashes = ?", crashes);
+        }
+        return isNew;
     }
 
     /** Records the hashes of blocks whose events have been written. */

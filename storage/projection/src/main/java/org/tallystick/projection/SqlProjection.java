@@ -1,6 +1,5 @@
 package org.tallystick.projection;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,7 +16,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.h2.jdbcx.JdbcDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
@@ -38,7 +36,6 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -56,11 +53,13 @@ import org.tallystick.schema.SchemaDecoder;
  */
 public final class SqlProjection implements Projection {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
+    private static final String DEFAULT_PREFIX = "ledger_";
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
     private static final int MAX_AHEAD_POLLS = 100;
 
     private final DataSource source;
+    private final long crashes;
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
@@ -68,7 +67,9 @@ public final class SqlProjection implements Projection {
     private volatile Ledger ledger;
     private volatile Follower follower;
 
-    private SqlProjection(DataSource source, String prefix, List<DerivedRows.Reference> derived, WriterTurns turns) {
+    private SqlProjection(
+            DataSource source, long crashes, String prefix, List<DerivedRows.Reference> derived, WriterTurns turns) {
+        this.crashes = crashes;
         this.turns = turns;
         this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
@@ -77,19 +78,22 @@ public final class SqlProjection implements Projection {
 
     /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, "ledger_", List.of(), new WriterTurns());
+        return new SqlProjection(source, 0, DEFAULT_PREFIX, List.of(), new WriterTurns());
     }
 
     /**
      * A projection into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
      * other users of the machine. The host reads the database through {@link #dataSource()}.
      *
+     * <p>After a crash this copies the database, which blocks for a time that grows with its size. See {@link #crashes()}.
+     *
      * @throws LedgerException when the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
      *     made
      */
     public static SqlProjection embedded(Path directory) {
         requireH2();
-        return into(EmbeddedDatabase.in(directory));
+        EmbeddedDatabase database = EmbeddedDatabase.in(directory);
+        return new SqlProjection(database.source(), database.crashes(), DEFAULT_PREFIX, List.of(), new WriterTurns());
     }
 
     /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
@@ -113,7 +117,7 @@ public final class SqlProjection implements Projection {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
             throw new IllegalArgumentException("a prefix is a-z, then at most 15 of a-z, 0-9 and _, not " + value);
         }
-        return new SqlProjection(source, value, derived, turns);
+        return new SqlProjection(source, crashes, value, derived, turns);
     }
 
     /**
@@ -130,7 +134,8 @@ public final class SqlProjection implements Projection {
         if (!name.matches("[a-z0-9-]{1,47}")) {
             throw new IllegalArgumentException("a tenant's name has 1 to 47 of a-z, 0-9 and -, not " + name);
         }
-        return new SqlProjection(new TenantSchema(source, prefix + name.replace('-', '_')), prefix, derived, turns);
+        return new SqlProjection(
+                new TenantSchema(source, prefix + name.replace('-', '_')), crashes, prefix, derived, turns);
     }
 
     /**
@@ -164,6 +169,7 @@ public final class SqlProjection implements Projection {
         }
         return new SqlProjection(
                 source,
+                crashes,
                 prefix,
                 Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
                         .toList(),
@@ -237,12 +243,21 @@ public final class SqlProjection implements Projection {
     /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(
-                source instanceof TenantSchema schema ? schema.in(other) : other, prefix, derived, turns);
+                source instanceof TenantSchema schema ? schema.in(other) : other, crashes, prefix, derived, turns);
     }
 
     /** The database, through which the host can read the tables; of a tenant, with its schema selected. */
     public DataSource dataSource() {
         return source;
+    }
+
+    /**
+     * How many crashes the {@linkplain #embedded embedded} database has had; 0 for any other. H2 can keep a part of a transaction that
+     * ran at such a moment. So the projection writes its tables again when this number has changed, and so should a service that keeps
+     * derived tables of its own there.
+     */
+    public long crashes() {
+        return crashes;
     }
 
     @Override
@@ -253,7 +268,7 @@ public final class SqlProjection implements Projection {
         creations.add(0, this::createSchema);
         // Only tenants share turns: any other projection keeps its own for as long as it runs.
         WriterTurns shared = source instanceof TenantSchema ? turns : new WriterTurns();
-        follower = new Follower(node, new Follower.Target(source, prefix, derived, creations, shared));
+        follower = new Follower(node, new Follower.Target(source, crashes, prefix, derived, creations, shared));
         ledger = node;
         follower.wake();
     }
@@ -365,25 +380,6 @@ public final class SqlProjection implements Projection {
     public synchronized void close() {
         if (follower != null && !follower.isClosed()) {
             follower.close();
-        }
-    }
-
-    /** A class of its own, so that a host with another database can leave H2 out. */
-    private static final class EmbeddedDatabase {
-        static DataSource in(Path directory) {
-            Path own = directory.toAbsolutePath().resolve("lists");
-            String file = own.resolve("lists").toString();
-            if (file.contains(";")) {
-                throw new IllegalArgumentException("H2 cannot use a path with ';': " + directory);
-            }
-            try {
-                OwnerOnlyFile.directory(own); // H2 makes its files by the umask
-            } catch (IOException e) {
-                throw new LedgerException("the directory " + own + " cannot be made: " + e, e);
-            }
-            JdbcDataSource h2 = new JdbcDataSource();
-            h2.setURL("jdbc:h2:retry:" + file + ";DB_CLOSE_ON_EXIT=FALSE"); // survives interrupts; no shutdown hook
-            return h2;
         }
     }
 }

@@ -51,6 +51,7 @@ final class SqlWriter {
     private final Ledger ledger;
     private final SqlSession sql;
     private final SqlPosition position;
+    private final long crashes;
     private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
     private SortedMap<String, SchemaDecoder>
@@ -73,10 +74,11 @@ final class SqlWriter {
      */
     record Step(Mark mark, boolean moved, Map<String, Long> rejected) {}
 
-    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, BooleanSupplier cancelled) {
+    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, long crashes, BooleanSupplier cancelled) {
         this.ledger = ledger;
         this.sql = sql;
         this.position = position;
+        this.crashes = crashes;
         this.rejected = new RejectedRows(sql);
         this.cancelled = cancelled;
     }
@@ -161,6 +163,9 @@ final class SqlWriter {
         if (from.furthest() > head) {
             return from;
         }
+        if (crashes > 0 && position.noteCrashes(crashes)) {
+            return writeEvents(rewind(from), head);
+        }
         if (stepsUntilRetry > 0) {
             stepsUntilRetry--;
         } else {
@@ -190,6 +195,12 @@ final class SqlWriter {
                 writeEvents(mark.withEvents(before, mark.skipped()), gap.get().last());
         long passed = filled.events() - before; // those that were pruned meanwhile have been counted once more
         return mark.withEvents(mark.events(), Math.max(0, filled.skipped() - passed));
+    }
+
+    /** Any row may be missing after a crash of H2. Reads the state again, and goes back to the first block that the node keeps. */
+    private Mark rewind(Mark from) throws SQLException {
+        long events = Math.min(from.events(), Math.max(0, ledger.chain().firstKept() - 1));
+        return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
     /** Removes the events of lost blocks, and reads the state again. */

@@ -82,7 +82,7 @@ class ProjectionTrackerTest {
     }
 
     private ProjectionTracker trackerOf(Ledger node, Reference... references) {
-        return new ProjectionTracker(node, sql, List.of(references), () -> false, () -> nanoTime, millis -> {});
+        return new ProjectionTracker(node, sql, 0, List.of(references), () -> false, () -> nanoTime, millis -> {});
     }
 
     /** A node on the same chain, whose head and health the test sets. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
@@ -40,17 +41,19 @@ final class DossierIndex {
     private final Catalogue catalogue;
     private final VersionReader reader;
     private final TermTable table;
+    private final LongSupplier crashes;
     private final SearchTerms terms;
     private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
     private volatile boolean hasTables;
     private volatile long behind;
     private volatile long lastReached = -1; // below 0 until the first look, and after a failure
 
-    DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, TermTable table) {
+    DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, SqlLists lists) {
         this.link = link;
         this.catalogue = catalogue;
         this.reader = reader;
-        this.table = table;
+        this.table = new TermTable(lists.database());
+        this.crashes = () -> lists.projection().crashes();
         this.terms = new SearchTerms(organisation, link::secret);
     }
 
@@ -110,7 +113,10 @@ final class DossierIndex {
         }
     }
 
-    /** A number is never trusted without what it stood for: the kinds may have changed, or the ledger may have lost blocks. */
+    /**
+     * A number is never trusted without what it stood for: the kinds may have changed, the ledger may have lost blocks, or the database
+     * rows.
+     */
     private Cursor trustedCursor() throws SQLException {
         Optional<Cursor> stored = table.cursor(terms.scope()).filter(this::isOfThisHistory);
         if (stored.isPresent()) {
@@ -134,7 +140,7 @@ final class DossierIndex {
     }
 
     private String witnessOf(Hash block) {
-        return Sha256.hash(Bytes.utf8(block.toHex() + " " + catalogue.outline()))
+        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashes.getAsLong() + " " + catalogue.outline()))
                 .toHex();
     }
 

@@ -52,9 +52,8 @@ final class RunningKit implements Kit {
         this.address = address;
         this.lists = lists;
         this.reader = new VersionReader(link, catalogue);
-        TermTable table = new TermTable(lists.database());
         for (String organisation : List.of(link.organisation(), responsible)) {
-            indexes.put(organisation, new DossierIndex(organisation, link, catalogue, reader, table));
+            indexes.put(organisation, new DossierIndex(organisation, link, catalogue, reader, lists));
             orders.put(organisation, new OrderStore(this, organisation));
         }
         FilingShares shares =

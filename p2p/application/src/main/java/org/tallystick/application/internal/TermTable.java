@@ -24,7 +24,7 @@ record TermTable(SqlConnections database) {
      * How far an organisation's changes have been indexed.
      *
      * @param height of the last block whose state was read for the rows
-     * @param witness stands for the hash of that block, and for the kinds
+     * @param witness stands for the hash of that block, the kinds, and the crashes of the database
      */
     record Cursor(long change, long height, String witness) {}
 

@@ -1,0 +1,150 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.projection.ProjectionContract.inStep;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import javax.sql.DataSource;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+
+/** The files that H2 leaves when its process is killed while it saves. */
+class EmbeddedDatabaseTest {
+    private static final String CREATE_NOTES = "create table notes (id int primary key, note varchar);"
+            + " create index by_note on notes (note); insert into notes values (1, 'old')";
+
+    @TempDir
+    private Path directory;
+
+    private DataSource source() {
+        return SqlProjection.embedded(directory).dataSource();
+    }
+
+    private List<String> sql(String sql) throws SQLException {
+        return Town.sql(source(), sql);
+    }
+
+    /** Crashes within a transaction, and saves the maps whose names have a prefix without their last entries. */
+    private void crashDuring(String sql, String tornMaps, int lostEntries) throws SQLException {
+        try (Connection connection = source().getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(sql);
+            SessionLocal session =
+                    (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+            MVStore store = session.getDatabase().getStore().getMvStore();
+            store.getMapNames().stream()
+                    .filter(name -> name.startsWith(tornMaps))
+                    .forEach(name -> removeLast(store.openMap(name), lostEntries));
+            statement.execute("checkpoint sync; shutdown immediately");
+        }
+    }
+
+    private static void removeLast(MVMap<Object, Object> map, int entries) {
+        for (int removed = 0; removed < entries && !map.isEmpty(); removed++) {
+            map.remove(map.lastKey());
+        }
+    }
+
+    private void crashAfter(String sql) throws SQLException {
+        sql(sql + "; checkpoint sync; shutdown immediately");
+    }
+
+    @Test
+    void aRowWhoseUndoLogWasLostCanBeWrittenAgain() throws SQLException {
+        sql(CREATE_NOTES);
+        crashDuring(
+                "update notes set note = 'torn'; insert into notes values (2, 'torn')", "undoLog", Integer.MAX_VALUE);
+
+        DataSource mended = source();
+        try (Connection first = mended.getConnection();
+                Statement statement = first.createStatement()) {
+            first.setAutoCommit(false);
+            statement.execute("insert into notes values (3, 'open')"); // its transaction has the number of the torn one
+            Town.sql(mended, "merge into notes key (id) values (1, 'new'), (2, 'new')");
+        }
+
+        assertThat(sql("select id from notes where note = 'new'")).containsExactlyInAnyOrder("1", "2");
+    }
+
+    @Test
+    void anIndexThatDiffersFromItsTableIsBuiltAgain() throws SQLException {
+        sql(CREATE_NOTES);
+        crashDuring("insert into notes values (2, 'later'); commit", "index.", 1);
+
+        assertThat(sql("select id from notes where note = 'old'")).containsExactly("1");
+    }
+
+    @Test
+    void theRowsOfAHalfSavedTransactionAreWrittenAgainAndThoseOfTheHostStay() throws SQLException {
+        try (Ledger ledger = open()) {
+            Town.call(ledger, Town.grant(1, 1, "first"));
+            inStep(ledger);
+        }
+        sql(CREATE_NOTES);
+        crashAfter("delete from ledger_grants_given; delete from ledger_grants_given_events");
+
+        try (Ledger ledger = open()) {
+            assertThat(inStep(ledger).lag().skippedBlocks()).isZero();
+        }
+
+        assertThat(sql("select note from ledger_grants_given")).containsExactly("first");
+        assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(1);
+        assertThat(sql("select note from notes")).containsExactly("old");
+        assertThat(sql("select crashes from ledger_position")).containsExactly("1");
+    }
+
+    private Ledger open() {
+        return Town.node(directory).service(SqlProjection.embedded(directory)).open();
+    }
+
+    @Test
+    void onlyADatabaseThatIsNeitherClosedNorInUseHasCrashed() throws SQLException {
+        sql(CREATE_NOTES);
+        assertThat(SqlProjection.embedded(directory).crashes()).isZero();
+        try (Connection open = source().getConnection()) {
+            sql("insert into notes values (2, 'new'); checkpoint sync");
+            assertThat(SqlProjection.embedded(directory).crashes()).isZero();
+        }
+
+        crashAfter("delete from notes");
+
+        assertThat(SqlProjection.embedded(directory).crashes()).isEqualTo(1);
+        assertThat(SqlProjection.embedded(directory)
+                        .prefix("other_")
+                        .erasing("a", "b")
+                        .crashes())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aCopyingThatWasBrokenOffIsRepeatedAndLeavesNoRows() throws SQLException, IOException {
+        crashAfter(CREATE_NOTES + "; update notes set note = '" + Town.NASTY.replace("'", "''") + "'");
+        Path own = directory.resolve("lists");
+        Files.writeString(own.resolve("copy.sql"), "half a script");
+        Files.writeString(own.resolve("copy.mv.db"), "half a database");
+
+        assertThat(sql("select note from notes")).containsExactly(Town.NASTY);
+        assertThat(own).isDirectoryNotContaining("glob:**/copy*");
+    }
+
+    @Test
+    void aFileThatCannotBeCopiedStaysAndStopsNoNode() throws IOException {
+        Path file = Files.createDirectory(directory.resolve("lists")).resolve("lists.mv.db");
+        Files.writeString(file, "no database".repeat(1_000));
+
+        assertThat(SqlProjection.embedded(directory).crashes()).isEqualTo(1);
+        assertThat(file).hasContent("no database".repeat(1_000));
+    }
+}
