@@ -11,6 +11,9 @@ public interface LedgerService extends AutoCloseable {
     /**
      * Starts the service on the thread that opens the node, which may have no peers yet. May block briefly. An exception closes
      * the node and the services that have started, and reaches the caller of {@link LedgerBuilder#open()}.
+     *
+     * <p>{@link Ledger#attachments()} is there only once all services have started. Until then a node with attachments is not
+     * {@link Health.Running}, so do not wait for that here.
      */
     void start(Ledger ledger);
 

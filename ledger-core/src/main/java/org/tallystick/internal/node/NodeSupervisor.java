@@ -74,6 +74,7 @@ public final class NodeSupervisor {
     private volatile NodeParts node;
     private final EarlyRequests attachmentRequests = new EarlyRequests();
     private volatile Optional<AttachmentService> attachments = Optional.empty();
+    private volatile boolean awaitsAttachments; // the other services run already, and may need them
     private volatile boolean closed; // written under this
     private volatile boolean away; // nothing is open here
     private volatile Trouble trouble = new Trouble("");
@@ -127,6 +128,7 @@ public final class NodeSupervisor {
             boolean revives) {
         boolean keepsChanges = !services.isEmpty() || holder.isPresent();
         NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, keepsChanges, revives);
+        owner.awaitsAttachments = holder.isPresent();
         try {
             owner.node = owner.openNode();
             owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
@@ -161,6 +163,7 @@ public final class NodeSupervisor {
         AttachmentService opened = AttachmentService.open(setup, link, runtime, config.verifier());
         attachments = Optional.of(opened);
         services.add(opened);
+        awaitsAttachments = false;
         opened.start(ledger);
         attachmentRequests.open(opened::received);
     }
@@ -377,7 +380,7 @@ public final class NodeSupervisor {
         if (isWaiting()) {
             return new Health.Stalled(trouble.report(node.lifecycle().failure()));
         }
-        Health now = node.health().health();
+        Health now = awaitsAttachments ? new Health.Starting() : node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed
                 && (isWaiting() || code.awaitedBy(node).isPresent());
         return failedMeanwhile ? healthOfNode() : now;

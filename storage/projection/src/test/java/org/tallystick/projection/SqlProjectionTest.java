@@ -17,18 +17,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.testkit.store.InMemoryAttachments;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Arguments and life cycle; {@link ProjectionContract} has what is written. */
@@ -48,6 +52,33 @@ class SqlProjectionTest {
 
     private static Selection all(String name) {
         return new Selection(new ContractId("grants"), name, List.of(), Optional.empty(), false, Optional.empty(), 1);
+    }
+
+    /** The attachments start after the projection, and so after every service. */
+    @Test
+    void aHolderIsNotRunningWhileItsServicesLackTheAttachments() {
+        AtomicReference<Health> whileStarting = new AtomicReference<>();
+        LedgerService early = new LedgerService() {
+            @Override
+            public void start(Ledger node) {
+                Town.call(node, Town.grant(1, 1, ""));
+                whileStarting.set(node.health());
+            }
+
+            @Override
+            public void close() {}
+        };
+        InMemoryAttachments files = new InMemoryAttachments();
+
+        try (Ledger ledger = Town.node(directory)
+                .storage(new InMemoryStorage())
+                .attachments(files, files)
+                .service(early)
+                .open()) {
+            ledger.ready().join();
+        }
+
+        assertThat(whileStarting).hasValue(new Health.Starting());
     }
 
     @Test
