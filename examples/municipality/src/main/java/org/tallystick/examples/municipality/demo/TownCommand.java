@@ -212,6 +212,8 @@ public final class TownCommand implements Callable<Integer> {
             report.accept("Opening a poll");
             toPolls = new Neighbourhood(town).welcome();
         }
+        // Lists that were not closed would be written again at the next start.
+        Runtime.getRuntime().addShutdownHook(new Thread(town::close));
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
         System.out.println("\nTry this: press Pay as the parent, and type the eight digits at the shop.");
