@@ -32,7 +32,6 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
-import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.NodeId;
@@ -172,7 +171,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "De bestuurders moeten eerst de validator of bestuurder {name} verwijderen.")
     public record HoldsSeat(@MaxBytes(64) String name) implements Reason {}
 
-    /** The name of a new organisation could be taken for that of a member, a validator or a governor. */
+    /** The name of a new organisation could be taken for that of a member or a seat, or that of a new seat for a member's. */
     @Label(in = "en", value = "The name looks too much like that of the member {member}.")
     @Label(in = "nl", value = "De naam lijkt te veel op die van het lid {member}.")
     public record ConfusableName(@MaxBytes(64) String member) implements Reason {}
@@ -270,11 +269,7 @@ public final class MembersContract extends QuotaRecords {
      * governors give that name, and only in the same spelling.
      */
     private static void requireNoNameOfASeat(SystemContext context, String name) throws ContractRevert {
-        LedgerConfig config = context.decidedConfig();
-        List<String> seats = new ArrayList<>();
-        config.validators().validators().forEach(validator -> seats.add(validator.name()));
-        config.governance().orElseThrow().governors().forEach(governor -> seats.add(governor.name()));
-        for (String seat : seats) {
+        for (String seat : MembersState.namesOfSeats(context.decidedConfig())) {
             boolean isGivenByGovernors = seat.equals(name) && byGovernors(context);
             require(isGivenByGovernors || !Names.lookAlike(seat, name), new ConfusableName(seat));
         }

@@ -1,18 +1,23 @@
 package org.tallystick.contract.members;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
+import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
@@ -102,6 +107,33 @@ public final class MembersState {
             // The query counts validators, and gives the revert the form that a caller in another contract needs.
             TABLES.answer(new MembersContract.RequireQuorum(validators), state);
         }
+    }
+
+    /**
+     * Reverts with {@link MembersContract.ConfusableName} if a new name of a seat looks like a member's, but is another. That member
+     * would pass for the seat's holder, and could not be removed while the seat lasts.
+     */
+    public static void requireClearNames(CallContext governors, LedgerConfig before, LedgerConfig after)
+            throws ContractRevert {
+        List<String> added = namesOfSeats(after);
+        added.removeAll(namesOfSeats(before));
+        for (String seat : added) {
+            boolean isConfusable = directory(governors).organisations().stream()
+                    .map(Directory.Organisation::name)
+                    .anyMatch(member -> !member.equals(seat) && Names.lookAlike(member, seat));
+            if (isConfusable) {
+                // This call reverts, in the form that a caller in another contract needs.
+                TABLES.execute(new MembersContract.AdmitOrganisation(seat), governors);
+            }
+        }
+    }
+
+    /** The names of the validators and the governors, in a list that the caller may change. */
+    static List<String> namesOfSeats(LedgerConfig config) {
+        List<String> names = new ArrayList<>();
+        config.validators().validators().forEach(validator -> names.add(validator.name()));
+        config.governance().orElseThrow().governors().forEach(governor -> names.add(governor.name()));
+        return names;
     }
 
     /** Whether the validators with admitted nodes have a quorum of the voting power. */

@@ -148,7 +148,9 @@ final class ContractCallContext implements SystemContext {
             }
             if (contracts.has(MembersContract.ID)) {
                 ContractCallContext members = new ContractCallContext(this, MembersContract.ID, together);
-                MembersState.requireQuorum(members, members.decidedConfig().validators());
+                LedgerConfig decided = members.decidedConfig();
+                MembersState.requireQuorum(members, decided.validators());
+                MembersState.requireClearNames(members, members.config(), decided);
             }
         } catch (ContractRevert e) {
             events.subList(announced, events.size()).clear();

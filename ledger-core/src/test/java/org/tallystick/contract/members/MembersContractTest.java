@@ -14,11 +14,13 @@ import org.tallystick.contract.GovernedBench;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.members.MembersContract.AccountChanged;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.contract.members.MembersContract.AdmitNode;
 import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
 import org.tallystick.contract.members.MembersContract.AllMembers;
+import org.tallystick.contract.members.MembersContract.ConfusableName;
 import org.tallystick.contract.members.MembersContract.DirectoryFull;
 import org.tallystick.contract.members.MembersContract.NodeChanged;
 import org.tallystick.contract.members.MembersContract.NodeOfValidator;
@@ -40,6 +42,7 @@ import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 
 /** Admission and quotas. {@link RemovalTest} has what is left to an account after its removal. */
@@ -188,5 +191,26 @@ class MembersContractTest extends GovernedBench {
                 new OtherOrganisation("assen"), clerk, new SetAccountQuota("delft", Optional.of(registrar), limit));
         assertReverts(new NotAMember(), clerk, new SetAccountQuota("delft", Optional.of(newcomer), limit));
         assertThat(quotasOf(newcomer)).isEmpty();
+    }
+
+    @Test
+    void noSeatGetsANameThatOnlyLooksLikeAMembers() throws ContractRevert {
+        Call<?> seat = new Change.AddGovernor(new Governor("province", newcomer, key("province recovery")));
+        bench.call(registrar, new AdmitOrganisation("Pr0vince"));
+
+        assertReverts(new ConfusableName("Pr0vince"), () -> decide(seat));
+        decide(new RemoveOrganisation("Pr0vince"), seat, new AdmitOrganisation("province"));
+    }
+
+    @Test
+    void noGatekeeperVetoesAProposalThatOnlyRevokesItsRole() throws ContractRevert {
+        Call<?> revoke = new AccessContract.Revoke(
+                new AccessContract.Holder(MembersContract.GATEKEEPER, registrar, AccessContract.EVERYWHERE));
+        bench.call(registrar, new RemoveOrganisation("delft"));
+        assertReverts(new UnknownOrganisation("delft"), () -> decide(revoke, new RemoveOrganisation("delft")));
+
+        decide(revoke);
+
+        assertReverts(MissingRole.class, registrar, new AdmitOrganisation("delft"));
     }
 }
