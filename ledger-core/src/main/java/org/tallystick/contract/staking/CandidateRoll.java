@@ -2,6 +2,7 @@ package org.tallystick.contract.staking;
 
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
@@ -21,6 +22,7 @@ import org.tallystick.contract.staking.StakingRecords.Standing;
 import org.tallystick.contract.staking.StakingRecords.UnknownCandidate;
 import org.tallystick.contract.staking.StakingRecords.WrongStanding;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -33,7 +35,7 @@ import org.tallystick.model.Validator;
 record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> byStake, EraBook eras) {
 
     /** Enters a candidate whose keys have both signed for the sender. Its stake is bonded afterwards. */
-    void register(Register call, CallContext context) throws ContractRevert {
+    void register(Register call, SystemContext context) throws ContractRevert {
         Amount minStake = tables.terms(context).minStake();
         if (tables.candidates().get(context, context.sender()).isPresent()) {
             throw new ContractRevert(new AlreadyRegistered());
@@ -49,6 +51,7 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         if (holder.isPresent()) {
             takeNameFrom(holder.get(), context);
         }
+        requireNoNameOfAnotherSeat(validator, context);
         enter(context.sender(), validator, call.commissionPercent(), context);
         context.emit(new Registered(context.sender(), validator));
     }
@@ -60,6 +63,15 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         }
         if (!context.verify(key, message, signature)) {
             throw new ContractRevert(new KeyNotProven(key));
+        }
+    }
+
+    /** A validator that a recovery has named is no candidate yet, so the table of names lacks it. */
+    private static void requireNoNameOfAnotherSeat(Validator validator, SystemContext context) throws ContractRevert {
+        for (Validator seated : context.config().validators().validators()) {
+            if (!seated.key().equals(validator.key()) && Names.lookAlike(seated.name(), validator.name())) {
+                throw new ContractRevert(new NameTaken(AccountCodec.idOf(seated.key())));
+            }
         }
     }
 

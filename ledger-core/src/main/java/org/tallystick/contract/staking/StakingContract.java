@@ -90,7 +90,7 @@ public final class StakingContract extends StakingRecords {
         labels("nl", StakingLabels.DUTCH);
         offences = new OffenceRules(tables, roll, eras, Objects.requireNonNull(judge, "judge"));
         act(Register.class, (call, context) -> {
-            roll.register(call, context);
+            roll.register(call, (SystemContext) context);
             stakes.bond(new Bond(context.sender(), call.stake()), (SystemContext) context);
         });
         act(Bond.class, (call, context) -> stakes.bond(call, (SystemContext) context));

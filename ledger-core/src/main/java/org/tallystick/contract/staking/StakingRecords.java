@@ -236,7 +236,11 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** A key is or was that of another candidate. */
     public record KeyTaken(PublicKey key) implements Reason {}
 
-    /** The name looks like that of a candidate which is elected, or has its minimum stake. */
+    /**
+     * The name looks like that of a validator, or of a candidate that has its minimum stake.
+     *
+     * @param operator for a validator that a recovery has named, the account of its voting key
+     */
     public record NameTaken(AccountId operator) implements Reason {}
 
     /** A signature is not that of the key, for this operator and ledger. */

@@ -197,4 +197,13 @@ class ElectionRulesTest {
         chain.settle();
         assertThat(chain.powers()).containsOnlyKeys(0, 1, 2, 3);
     }
+
+    @Test
+    void noCandidateTakesTheNameOfAValidatorThatARecoveryHasNamed() {
+        chain.recover(StakedChain.validator(5));
+
+        assertThat(chain.offer(4, chain.registration(4, "v5", STAKE))).isEqualTo("NameTaken");
+        assertThat(chain.offer(4, chain.registration(4, "V-5", STAKE))).isEqualTo("NameTaken");
+        chain.register(5, STAKE);
+    }
 }
