@@ -59,6 +59,11 @@ final class OperationDispatcher {
         boolean isEnrolled() {
             return person.isPresent();
         }
+
+        /** An access rule or a handler may have seen an enrolment that came after the request. */
+        Caller withPresentEnrolment() {
+            return isEnrolled() ? this : new Caller(kit, caller, origin, kit.personOf(caller), isStaff);
+        }
     }
 
     /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
@@ -163,9 +168,7 @@ final class OperationDispatcher {
                     caller,
                     seen,
                     () -> inTurn(operation, caller, () -> run(operation, asked, caller, seen)));
-            if (caller.isEnrolled()) {
-                readings.enter(caller.caller(), operation.name(), seen);
-            }
+            enterReadings(operation, caller, seen);
             return answer;
         });
     }
@@ -207,10 +210,11 @@ final class OperationDispatcher {
             return earlier.get();
         }
         Object asked = parse(operation.type(), write.body(), caller);
+        Caller present = caller.withPresentEnrolment();
         return recent.once(
                 id,
                 intent,
-                () -> guarded(operation, caller, () -> carryOut(operation, asked, caller, signed, isKnown)));
+                () -> guarded(operation, present, () -> carryOut(operation, asked, present, signed, isKnown)));
     }
 
     /** Both marks are looked for, since a key can become staff between two arrivals. */
@@ -254,14 +258,18 @@ final class OperationDispatcher {
                         seen,
                         () -> inTurn(operation, caller, () -> run(operation, asked, request, seen)))
                 .join();
-        if (caller.isEnrolled()) {
-            if (caller.isStaff() || isKnown) {
-                transactions.send(List.of());
-            }
-            named.forEach(seen::remove);
+        if (caller.isEnrolled() && (caller.isStaff() || isKnown)) {
+            transactions.send(List.of());
+        }
+        named.forEach(seen::remove);
+        enterReadings(operation, caller, seen);
+        return answer;
+    }
+
+    private void enterReadings(Registered operation, Caller caller, Set<Hash> seen) {
+        if (!seen.isEmpty() && caller.withPresentEnrolment().isEnrolled()) {
             readings.enter(caller.caller(), operation.name(), seen);
         }
-        return answer;
     }
 
     /** A refusal can tell what a dossier holds, such as whose a number is. So staff get it only once their reading is entered. */
@@ -269,8 +277,8 @@ final class OperationDispatcher {
         try {
             return handler.get();
         } catch (RuntimeException e) {
-            if (caller.isEnrolled() && !(e instanceof LedgerBusyException)) {
-                readings.enter(caller.caller(), operation.name(), seen);
+            if (!(e instanceof LedgerBusyException)) {
+                enterReadings(operation, caller, seen);
             }
             throw e;
         }

@@ -78,9 +78,11 @@ class OperationDispatcherTest {
 
     private final Queue<Runnable> workers = new ArrayDeque<>();
     private final List<String> served = new ArrayList<>();
+    private final List<AccountId> enrolled = new ArrayList<>(List.of(FORMER_OFFICER));
     private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
+    private final RunningKit kit = kit();
     private final OperationDispatcher dispatcher =
-            new OperationDispatcher(kit(), caller -> false, caller -> false, workers::add);
+            new OperationDispatcher(kit, caller -> false, caller -> false, workers::add);
 
     private static <T> T stub(Class<T> type, Map<String, Function<Object[], Object>> methods) {
         return type.cast(Proxy.newProxyInstance(
@@ -89,15 +91,14 @@ class OperationDispatcherTest {
                 (self, method, given) -> methods.get(method.getName()).apply(given)));
     }
 
-    /** All accounts but the guest and the former officer are admitted, none is staff, and no write has reached the ledger. */
+    /** All accounts but the guest and the former officer are admitted, none is staff, and the ledger takes no transaction. */
     private RunningKit kit() {
         LedgerState state = stub(
                 LedgerState.class,
                 Map.of(
                         "keys", given -> CompletableFuture.completedFuture(Optional.empty()),
                         "queryHere",
-                                given -> given[0] instanceof PersonOf key
-                                                && key.account().equals(FORMER_OFFICER)
+                                given -> given[0] instanceof PersonOf key && enrolled.contains(key.account())
                                         ? Optional.of(Hash.ZERO)
                                         : Optional.of("town")
                                                 .filter(town -> given[0] instanceof OrganisationOf asked
@@ -112,6 +113,10 @@ class OperationDispatcherTest {
                         "genesis", given -> GENESIS,
                         "chainId", given -> Hash.ZERO,
                         "now", given -> Instant.EPOCH,
+                        "account",
+                                given -> {
+                                    throw new LedgerBusyException("no room for an entry");
+                                },
                         "state", given -> state)));
         return new RunningKit(link, "town", () -> null, new SqlLists(link, null, null));
     }
@@ -274,6 +279,28 @@ class OperationDispatcherTest {
                 Collections.nCopies(SEATS_OF_AN_ADDRESS, FORMER_OFFICER),
                 () -> assertThatThrownBy(() -> browse(FORMER_OFFICER, "one more"))
                         .isInstanceOf(LedgerBusyException.class));
+    }
+
+    @Test
+    void aKeyThatIsEnrolledWhileItsRequestWaitsSeesNoDossierWithoutAnEntry() {
+        Access staff = Access.of(enrolled::contains);
+        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
+        whileSixShopsHoldAllSeats(() -> answers.add(read(shop(7), staff, "{}", () -> {
+            kit.seen().note(Hash.ZERO);
+            return "private";
+        })));
+
+        enrolled.add(shop(7));
+        runWorkers();
+
+        assertThatThrownBy(() -> answers.get(0).getNow(Bytes.EMPTY)).hasMessageContaining("no room for an entry");
+    }
+
+    @Test
+    void aKeyThatIsEnrolledJustBeforeTheRuleIsAskedWritesNothingWithoutAnEntry() {
+        assertThatThrownBy(() ->
+                        complain(Access.of(enrolled::add), Instant.EPOCH, KEY).join())
+                .hasMessageContaining("no room for an entry");
     }
 
     @Test
