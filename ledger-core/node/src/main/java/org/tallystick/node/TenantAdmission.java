@@ -17,6 +17,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -94,12 +95,29 @@ record TenantAdmission(
     /** An account begins with the key from which its id follows. A change of keys on one ledger does not count on a new one. */
     private static void requirePresentKey(Member own, NodeSettings tenant) {
         AccountId listed = own.governor().account();
-        boolean signsForIt = !tenant.text(Setting.ACCOUNT_ID).isEmpty()
-                && tenant.read(Setting.ACCOUNT_ID, AccountId::fromHex).equals(listed);
-        if (signsForIt && !AccountCodec.idOf(tenant.account().publicKey()).equals(listed)) {
+        if (hasReplacedKeyOf(listed, tenant)) {
             throw new LedgerException("the template gives the vote of " + own.name()
                     + " to the key that this host has replaced; ask for one with the account that tallystick keys prints,"
                     + " and add --set account-id=");
+        }
+    }
+
+    private static boolean hasReplacedKeyOf(AccountId account, NodeSettings settings) {
+        return !settings.text(Setting.ACCOUNT_ID).isEmpty()
+                && settings.read(Setting.ACCOUNT_ID, AccountId::fromHex).equals(account)
+                && !AccountCodec.idOf(settings.account().publicKey()).equals(account);
+    }
+
+    /** A genesis does not tell whether the key was changed on its ledger too. The operator says so by naming the account. */
+    private void requireWordOnReplacedKey(Genesis genesis, Map<String, String> settings) {
+        for (Governor governor : genesis.governance().map(Governance::governors).orElse(List.of())) {
+            String account = governor.account().toString();
+            if (hasReplacedKeyOf(governor.account(), host) && !account.equals(settings.get(Setting.ACCOUNT_ID.key()))) {
+                throw new LedgerException("the genesis gives the vote of " + governor.name()
+                        + " to the key that this host has replaced; if that ledger is new, have it founded with the account"
+                        + " that tallystick keys prints; if you have changed the key on it too, add --set account-id="
+                        + account);
+            }
         }
     }
 
@@ -122,6 +140,7 @@ record TenantAdmission(
                     .filter(known -> known.chain().equals(chain) && known.stage() == Stage.HERE)
                     .isPresent();
             if (!isRepeated) {
+                requireWordOnReplacedKey(genesis, settings);
                 admit(wanted, genesis, settings, declaredLosses, further);
             }
             tenants.reporting(slot, tenants::settle);

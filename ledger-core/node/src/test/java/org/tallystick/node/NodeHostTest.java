@@ -149,6 +149,29 @@ class NodeHostTest {
     }
 
     @Test
+    void aHostAddsALedgerThatItsReplacedKeyGovernsOnlyOnItsOperatorsWord() throws IOException {
+        AccountId old = AccountCodec.idOf(MockSigner.numbered(67).publicKey());
+        LedgerTemplate.Member own = us.member("us");
+        Governor leaked = new Governor("us", old, own.governor().recoveryKey());
+        Genesis stale = new LedgerTemplate(
+                        template.model(),
+                        List.of(new LedgerTemplate.Member(own.validator(), leaked, List.of())),
+                        List.of())
+                .genesis("oss", List.of("us"));
+
+        try (TestHost changed = us.sibling(directory.resolve("adding"), Map.of(Setting.ACCOUNT_ID, old.toString()))
+                .start()) {
+            assertThatThrownBy(() -> changed.host.add("oss", stale, Map.of())).hasMessageContaining("has replaced");
+            assertThatThrownBy(() -> changed.host.add("oss", stale, Map.of("account-id", "")))
+                    .hasMessageContaining("has replaced");
+            assertThat(changed.host.tenants()).isEmpty();
+
+            Hash chain = changed.host.add("oss", stale, Map.of("account-id", old.toString()));
+            assertThat(changed.host.add("oss", stale, Map.of())).isEqualTo(chain);
+        }
+    }
+
+    @Test
     void aTemplateThatSharesThisOrganisationsAccountIsRefused() {
         LedgerTemplate.Member own = us.member("us");
         AccountRecord authorsKey =
