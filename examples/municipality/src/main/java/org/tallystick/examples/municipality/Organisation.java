@@ -94,10 +94,13 @@ public final class Organisation {
 
     /** For which party a caller acts: this one for its staff, or an outside supplier. Refuses others with {@code NotAllowed}. */
     public Party partyOf(Request request) {
-        if (kit.personOf(request.caller()).isPresent()) {
+        AccountId caller = request.caller();
+        if (kit.personOf(caller).isPresent()) {
+            // The access rule may have accepted a supplier, whose key has been enrolled since.
+            Operation.require(supplierWith(caller).isEmpty() || STAFF.accepts(kit, caller), "NotAllowed");
             return party();
         }
-        return supplierWith(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed"));
+        return supplierWith(caller).orElseThrow(() -> Operation.refusal("NotAllowed"));
     }
 
     /** Refuses with {@code SupplierSuspended}. The contract would too, but this organisation pays for a call that reverts. */

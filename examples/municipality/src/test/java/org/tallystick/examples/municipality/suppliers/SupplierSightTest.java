@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Operation;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contracts.agreement.TermsRecords.DeclineTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
@@ -200,5 +201,25 @@ class SupplierSightTest {
         assertThat(xmlOf(1)).isEqualTo(first).contains(old.iban());
         assertThat(xmlOf(2)).contains(iban);
         town.refuses("NotAllowed", gardener.key(), INVOICES);
+    }
+
+    @Test
+    void aSupplierWhoseKeyIsEnrolledDuringARequestDoesNotSeeWhatStaffSee() {
+        region.race().atEveryStep(race -> {
+            BenchSupplier rival = BenchSupplier.registered(region, town, "Hoveniers " + race.turn())
+                    .admitted();
+            Enrol enrol = new Enrol(town.id(), rival.key(), rival.key().hash());
+
+            assertThat(race.run(() -> agreementsUnlessRefused(rival), () -> region.decide(enrol)))
+                    .isEmpty();
+        });
+    }
+
+    private static List<?> agreementsUnlessRefused(BenchSupplier caller) {
+        try {
+            return caller.call(new ListAgreements());
+        } catch (OperationRejectedException refused) {
+            return List.of();
+        }
     }
 }
