@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +112,10 @@ public final class HostConnection implements AutoCloseable {
     /** The id of the other host. */
     public String peerId() {
         return peerId;
+    }
+
+    InetAddress remote() {
+        return plain.getInetAddress();
     }
 
     boolean isAuthenticated() {

@@ -1,16 +1,23 @@
 package org.tallystick.node.internal.tenant;
 
 import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.node.internal.tenant.HostConnection.Answer;
@@ -23,8 +30,14 @@ public final class HostLink implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
-    /** Beyond this many inbound connections, a new one replaces the oldest that has not proved the key. */
+    /** Beyond this many inbound connections, a new one replaces one that has not proved the key. */
     static final int MAX_INBOUND = 32;
+
+    /** The prefixes /16, /24 and /32. */
+    private static final List<Integer> IPV4_PREFIX_BYTES = List.of(2, 3, 4);
+
+    /** A provider (/32), a site (/48) and a link (/64). */
+    private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
 
     /** Answers the request of another host. */
     public interface Handler {
@@ -79,7 +92,7 @@ public final class HostLink implements AutoCloseable {
                 HostConnection connection = new HostConnection(socket.accept());
                 inbound.add(connection);
                 if (inbound.size() > MAX_INBOUND) {
-                    dropOldestStranger();
+                    dropStranger();
                 }
                 if (closed) {
                     connection.close();
@@ -94,11 +107,32 @@ public final class HostLink implements AutoCloseable {
         }
     }
 
-    private void dropOldestStranger() {
-        inbound.stream().filter(open -> !open.isAuthenticated()).findFirst().ifPresent(stranger -> {
+    /** Drops the oldest of the network that has the most, so that a flood displaces its own connections. */
+    private void dropStranger() {
+        List<HostConnection> strangers =
+                inbound.stream().filter(open -> !open.isAuthenticated()).toList();
+        for (int level = 0; level < IPV4_PREFIX_BYTES.size(); level++) {
+            strangers = ofLargestNetwork(strangers, level);
+        }
+        strangers.stream().findFirst().ifPresent(stranger -> {
             stranger.close();
             inbound.remove(stranger);
         });
+    }
+
+    /** Keeps the order. Of two networks with equally many, it takes that with the oldest connection. */
+    private static List<HostConnection> ofLargestNetwork(List<HostConnection> connections, int level) {
+        Map<ByteBuffer, List<HostConnection>> byNetwork = connections.stream()
+                .collect(Collectors.groupingBy(
+                        open -> prefixOf(open.remote(), level), LinkedHashMap::new, Collectors.toList()));
+        return byNetwork.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    private static ByteBuffer prefixOf(InetAddress address, int level) {
+        List<Integer> lengths = address instanceof Inet6Address ? IPV6_PREFIX_BYTES : IPV4_PREFIX_BYTES;
+        return ByteBuffer.wrap(address.getAddress(), 0, lengths.get(level));
     }
 
     private void serve(HostConnection connection, Handler handler) {

@@ -42,9 +42,13 @@ class HostLinkTest {
     private InetSocketAddress address;
 
     private static HostLink link(int key, String passphrase, String id) {
+        return new HostLink(tls(key, passphrase), id);
+    }
+
+    private static HostTls tls(int key, String passphrase) {
         byte[] seed = new byte[PrivateKey.SEED_SIZE];
         seed[0] = (byte) key;
-        return new HostLink(new HostTls(PrivateKey.fromSeed(seed), passphrase.toCharArray()), id);
+        return new HostTls(PrivateKey.fromSeed(seed), passphrase.toCharArray());
     }
 
     @BeforeEach
@@ -90,6 +94,25 @@ class HostLinkTest {
             assertThatThrownBy(() -> stranger.getInputStream().read()).isInstanceOf(IOException.class);
         }
         assertThat(requests).hasValue(0);
+    }
+
+    @Test
+    void strangersAtAnotherAddressDisplaceNoHandshake() throws IOException {
+        List<Socket> strangers = new ArrayList<>();
+        try (HostConnection slow = new HostConnection(new Socket(address.getAddress(), address.getPort()))) {
+            InetAddress other = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+            for (int i = 0; i <= HostLink.MAX_INBOUND; i++) {
+                strangers.add(new Socket(address.getAddress(), address.getPort(), other, 0));
+            }
+            strangers.get(0).getInputStream().readAllBytes(); // until it is displaced
+
+            slow.handshake(tls(1, "secret"), /* asClient= */ true, "client");
+            assertThat(slow.ask(OFFER)).isEqualTo(Answer.of(Verdict.ACCEPTED, "client"));
+        } finally {
+            for (Socket stranger : strangers) {
+                stranger.close();
+            }
+        }
     }
 
     @Test
