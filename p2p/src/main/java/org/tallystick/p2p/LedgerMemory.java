@@ -62,23 +62,44 @@ final class LedgerMemory {
         }
     }
 
-    /**
-     * Such a frame is not worth a channel of its own receiver, which may only be catching up in many ledgers. Within the ledger,
-     * only a peer gives way that holds more than the receiver would. Urgent frames count last there: a validator for which a
-     * large proposal waits must not go before the slow readers of blocks.
-     */
     private void makeRoomForOther(int bytes, PeerChannel to) {
-        while (!queues.hasRoomLeavingReserve(bytes)) {
-            Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
-                    .filter(channel -> !channel.peer().equals(to.peer()))
-                    .or(() -> largerThan(to, PeerChannel::queuedOtherBytes, bytes))
-                    .or(() -> largerThan(to, PeerChannel::queuedBytes, bytes)
-                            .filter(unused -> to.queuedOtherBytes() == 0));
-            if (yielding.isEmpty()) {
+        boolean canShed = true;
+        while (canShed && !queues.hasRoomLeavingReserve(bytes)) {
+            canShed = shedOneFor(bytes, to);
+        }
+    }
+
+    /** Makes room for the frame that awaits it, or drops it. Room for a later frame would be taken again by those that gave way. */
+    void admit(OutFrame frame, PeerChannel to) {
+        while (!to.outbox().tryToAdmit()) {
+            if (!shedOneFor(frame.cost(), to)) {
+                to.outbox().dropApplicant();
+                io.schedule(SEARCH_INTERVAL, to.outbox()::allowApplicant);
                 return;
             }
-            shedSlow(yielding.get());
         }
+    }
+
+    /**
+     * Returns whether a channel has given way to a frame that is not urgent. Such a frame is not worth a channel of its own receiver,
+     * which may only be catching up in many ledgers. Within the ledger, urgent frames count last: a validator for which a large
+     * proposal waits must not go before the slow readers of blocks.
+     */
+    private boolean shedOneFor(int bytes, PeerChannel to) {
+        Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
+                .filter(channel -> !channel.peer().equals(to.peer()))
+                .or(() -> slowest()
+                        .filter(slow ->
+                                !to.outbox().hasBacklog() || slow.queuedOtherBytes() > to.queuedOtherBytes() + bytes))
+                .or(() -> largerThan(to, PeerChannel::queuedBytes, bytes).filter(unused -> to.queuedOtherBytes() == 0));
+        yielding.ifPresent(LedgerMemory::shedSlow);
+        return yielding.isPresent();
+    }
+
+    /** Age counts too, or many peers that each hold a little less would displace one that has just begun to read an answer. */
+    private Optional<PeerChannel> slowest() {
+        long now = io.now();
+        return largest(channels, channel -> channel.outbox().backlogWeight(now));
     }
 
     private Optional<PeerChannel> largerThan(PeerChannel receiver, ToLongFunction<PeerChannel> held, int wanted) {

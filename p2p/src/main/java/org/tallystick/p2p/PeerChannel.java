@@ -57,7 +57,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.peer = offeredBy;
         this.addressee = offeredBy;
         this.stage = offeredBy == null ? Stage.OFFERED : Stage.ACCEPTED;
-        this.outbox = new SendQueue(number, ledger.limits(), ledger.memory().queues());
+        this.outbox = new SendQueue(number, ledger.limits(), ledger.memory().queues(), ledger.io()::now);
         this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
     }
 
@@ -99,6 +99,10 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     int unfinishedBytes() {
         return unfinishedBytes;
+    }
+
+    SendQueue outbox() {
+        return outbox;
     }
 
     long queuedBytes() {
@@ -207,10 +211,15 @@ final class PeerChannel implements FrameAssembler.Sink {
                             end(DisconnectReason.TOO_SLOW, "it does not read its consensus messages fast enough"));
         } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
             ledger.memory().onNoRoomFor(frame, this);
+        } else if (offer == SendQueue.Offer.AWAITS_ROOM) {
+            ledger.io().execute(() -> {
+                ledger.memory().admit(frame, this);
+                link.writer().wake(outbox);
+            });
         } else if (offer == SendQueue.Offer.QUEUED) {
             link.writer().wake(outbox);
         }
-        return offer == SendQueue.Offer.QUEUED;
+        return offer == SendQueue.Offer.QUEUED || offer == SendQueue.Offer.AWAITS_ROOM;
     }
 
     /** Writing takes the I/O thread's time as well, so credit is used only when the ledger's pace allows it. */

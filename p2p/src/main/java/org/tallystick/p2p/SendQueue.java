@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The send queues of a channel: one for each priority, each bounded in bytes, all bounded together with those of the ledger's
@@ -16,6 +18,8 @@ final class SendQueue {
     enum Offer {
         /** It waits. */
         QUEUED,
+        /** It found no room, but its peer holds little. It is kept until {@link #tryToAdmit} succeeds, or {@link #dropApplicant}. */
+        AWAITS_ROOM,
         /** Its lane is full, or the channel has ended; it is gone. */
         DROPPED,
         /** It is one that a peer must not miss, and its lane is full: the peer has to be shed. */
@@ -35,14 +39,19 @@ final class SendQueue {
     private final int channel;
     private final Object lock = new Object();
     private final ByteBudget.Share shared;
+    private final LongSupplier clock;
     private final long guaranteedBytes;
     private final Map<SendPriority, Queue> queues = new EnumMap<>(SendPriority.class); // contents guarded by lock
     private boolean draining; // guarded by lock: it has a turn at the socket, or will get one
     private int credit = ReceiveWindow.SIZE; // guarded by lock
     private long bytesSent; // guarded by lock
     private boolean closed; // guarded by lock
+    private OutFrame applicant; // guarded by lock: the frame that awaits room, or null
+    private boolean mayApply = true; // guarded by lock
+    private long backlogSince; // guarded by lock: when the other lanes last outgrew the guaranteed bytes
 
-    SendQueue(int channel, TransportLimits limits, ByteBudget.Share shared) {
+    SendQueue(int channel, TransportLimits limits, ByteBudget.Share shared, LongSupplier clock) {
+        this.clock = clock;
         this.channel = channel;
         this.shared = shared;
         this.guaranteedBytes = limits.totalQueueBytes() / 8 / limits.maxPeers();
@@ -56,18 +65,73 @@ final class SendQueue {
         boolean urgent = frame.type().lane() == SendPriority.URGENT;
         synchronized (lock) {
             Queue queue = queues.get(frame.type().lane());
-            if (closed) {
+            if (closed
+                    || (applicant != null
+                            && applicant.type().lane() == frame.type().lane())) { // none overtakes it
                 return Offer.DROPPED;
             }
             if (queue.bytes + frame.cost() > queue.limit) {
                 return urgent ? Offer.OVERFLOW : Offer.DROPPED;
             }
-            if (!(urgent ? shared.tryTake(frame.cost()) : tryTakeForOther(frame.cost()))) {
+            if (tryToAdd(frame)) {
+                return Offer.QUEUED;
+            } else if (urgent || !mayApply || hasBacklog()) {
                 return Offer.SHARED_OVERFLOW;
             }
-            queue.bytes += frame.cost();
-            queue.frames.add(frame);
-            return Offer.QUEUED;
+            applicant = frame;
+            mayApply = false;
+            return Offer.AWAITS_ROOM;
+        }
+    }
+
+    private boolean tryToAdd(OutFrame frame) {
+        boolean urgent = frame.type().lane() == SendPriority.URGENT;
+        if (!(urgent ? shared.tryTake(frame.cost()) : tryTakeForOther(frame.cost()))) {
+            return false;
+        }
+        long before = otherBytes();
+        if (!urgent && before <= guaranteedBytes && before + frame.cost() > guaranteedBytes) {
+            backlogSince = clock.getAsLong();
+        }
+        Queue queue = queues.get(frame.type().lane());
+        queue.bytes += frame.cost();
+        queue.frames.add(frame);
+        return true;
+    }
+
+    /** Queues the frame that awaits room, if there is room now. Returns false if it still waits. */
+    boolean tryToAdmit() {
+        synchronized (lock) {
+            if (applicant != null && tryToAdd(applicant)) {
+                applicant = null;
+                mayApply = true;
+            }
+            return applicant == null;
+        }
+    }
+
+    /** Gives that frame up. No other awaits room until {@link #allowApplicant}. */
+    void dropApplicant() {
+        synchronized (lock) {
+            applicant = null;
+        }
+    }
+
+    void allowApplicant() {
+        synchronized (lock) {
+            mayApply = true;
+        }
+    }
+
+    /** Whether more than the guaranteed bytes wait outside the urgent lane. */
+    boolean hasBacklog() {
+        return otherBytes() > guaranteedBytes;
+    }
+
+    /** The bytes of a backlog times its age in milliseconds, from 1; 0 without one. */
+    long backlogWeight(long now) {
+        synchronized (lock) {
+            return hasBacklog() ? otherBytes() * Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - backlogSince)) : 0;
         }
     }
 
@@ -194,6 +258,7 @@ final class SendQueue {
     void close() {
         synchronized (lock) {
             closed = true;
+            applicant = null;
             for (Queue queue : queues.values()) {
                 shared.giveBack(queue.bytes);
                 queue.frames.clear();

@@ -14,8 +14,8 @@ package org.tallystick.p2p;
  * @param promptQueueBytes status, requests and announcements waiting for one peer; at the limit new ones are dropped
  * @param bulkQueueBytes sync responses and gossip waiting for one peer; at the limit new ones are dropped
  * @param totalQueueBytes what waits for all peers together; an eighth is for consensus messages only, and an eighth is divided
- *     among the peers. At the limit a frame is dropped, and the peer with the most is shed if the frame is a consensus message
- *     or its receiver holds less
+ *     among the peers. At the limit a slow peer is shed if the frame is a consensus message or its receiver holds less. The frame
+ *     is dropped, unless it is no consensus message and its receiver is within its part
  * @param totalUnfinishedBytes what all peers together have sent of large messages that are not complete; at the limit the
  *     peer that holds the most of it is cut off
  * @param inboundBytesPerSecond what is read from one peer, with a reserve of one second; above it the peer waits for credit

@@ -68,7 +68,10 @@ class LedgerMemoryTest extends SharedPortTestBase {
         assertThat(calm.network().send(calmPeer.id(), MessageKind.CONSENSUS, new byte[900_000]))
                 .as("an urgent frame finds room at once")
                 .isTrue();
-        await("room", () -> calm.network().send(calmPeer.id(), MessageKind.SYNC_RESPONSE, new byte[900_000]));
+        await("the urgent message", () -> calmPeer.numbers().size() == 1);
+        assertThat(calm.network().send(calmPeer.id(), MessageKind.SYNC_RESPONSE, new byte[900_000]))
+                .as("another frame needs no second attempt")
+                .isTrue();
         await("both messages", () -> calmPeer.numbers().size() == 2);
         assertThat(calm.listener().disconnected()).isEmpty();
     }

@@ -36,7 +36,7 @@ class LinkWriterTest {
     }
 
     private void enqueue(int channel, MessageKind kind, int bytes) {
-        SendQueue queue = new SendQueue(channel, TransportLimits.DEFAULT, budget.share());
+        SendQueue queue = new SendQueue(channel, TransportLimits.DEFAULT, budget.share(), () -> 0);
         queue.offer(Frames.direct(kind, new byte[bytes]));
         writer.wake(queue);
     }

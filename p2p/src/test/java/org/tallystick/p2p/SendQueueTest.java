@@ -7,13 +7,15 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.transport.MessageKind;
 
 class SendQueueTest {
     private final ByteBudget.Share shared = new ByteBudget(1 << 20).share();
     private final SendQueue outbox =
-            new SendQueue(7, TransportLimits.DEFAULT.withQueues(300_000, 10_000, 400_000), shared);
+            new SendQueue(7, TransportLimits.DEFAULT.withQueues(300_000, 10_000, 400_000), shared, () -> 0);
 
     private final ByteBuf taken = Unpooled.buffer();
 
@@ -35,11 +37,12 @@ class SendQueueTest {
     @Test
     void aPeerThatHoldsLittleHasItsPartOfHalfTheReserve() {
         ByteBudget.Share memory = new ByteBudget(TransportLimits.DEFAULT.totalQueueBytes()).share();
-        SendQueue modest = new SendQueue(1, TransportLimits.DEFAULT, memory);
+        SendQueue modest = new SendQueue(1, TransportLimits.DEFAULT, memory, () -> 0);
         memory.force(216L << 20);
 
         assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 500_000))).isEqualTo(SendQueue.Offer.QUEUED);
-        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
+        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+        assertThat(modest.tryToAdmit()).isFalse();
 
         memory.force(36L << 20);
         assertThat(modest.offer(frame(MessageKind.STATUS, 1))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
@@ -106,10 +109,38 @@ class SendQueueTest {
     @Test
     void theSharedRoomKeepsAQuarterForUrgentFrames() {
         shared.force(700_000);
-        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+        assertThat(outbox.tryToAdmit()).isFalse();
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 200_000))).isEqualTo(SendQueue.Offer.QUEUED);
         shared.force(100_000);
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 90_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
+    }
+
+    @Test
+    void oneFrameAwaitsRoomAndNoneOfItsLaneOvertakesIt() {
+        shared.force(700_000);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 1))).isEqualTo(SendQueue.Offer.DROPPED);
+        assertThat(outbox.bytes()).isZero();
+
+        shared.giveBack(100_000);
+
+        assertThat(outbox.tryToAdmit()).isTrue();
+        assertThat(outbox.bytes()).isGreaterThan(100_000);
+    }
+
+    @Test
+    void aSmallOldBacklogWeighsMoreThanALargeNewOne() {
+        AtomicLong now = new AtomicLong();
+        SendQueue old = new SendQueue(1, TransportLimits.DEFAULT, new ByteBudget(1 << 30).share(), now::get);
+        SendQueue fresh = new SendQueue(2, TransportLimits.DEFAULT, new ByteBudget(1 << 30).share(), now::get);
+        old.offer(frame(MessageKind.SYNC_RESPONSE, 1 << 20));
+        now.addAndGet(TimeUnit.SECONDS.toNanos(10));
+        old.offer(frame(MessageKind.SYNC_RESPONSE, 1));
+        fresh.offer(frame(MessageKind.SYNC_RESPONSE, 4 << 20));
+        now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+
+        assertThat(old.backlogWeight(now.get())).isGreaterThan(fresh.backlogWeight(now.get()));
     }
 
     @Test

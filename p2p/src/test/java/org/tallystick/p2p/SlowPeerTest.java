@@ -112,6 +112,35 @@ class SlowPeerTest extends TransportTestBase {
         assertThat(node.network().peers()).extracting(PeerInfo::id).contains(idOf(2));
     }
 
+    /** They could take the room again before a second attempt, so the first must succeed. */
+    @Test
+    void peersThatEachHoldLessThanAnAnswerGiveWayToItAtOnce() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        TestNode node = start(
+                1,
+                timed(t -> t.withWriteStall(hour).withKeepAlive(hour, hour.plus(hour)))
+                        .limits(SMALL));
+        TestNode healthy = start(20, transport(node));
+        awaitConnected(node, healthy);
+        RawPeer idle = peerOf(node, 2);
+        int slow = 8;
+        for (int i = 0; i < slow; i++) {
+            peerOf(node, 3 + i).roundTrip();
+        }
+        byte[] piece = new byte[200_000];
+        long nearlyFull = SMALL.totalQueueBytes() * 3 / 4 - 2L * piece.length;
+        for (int sent = 0; queuedForAll(node) < nearlyFull; sent++) {
+            node.network().send(idOf(3 + sent % slow), MessageKind.SYNC_RESPONSE, piece);
+            idle.roundTrip(); // lets the sockets take what they can
+        }
+
+        assertThat(node.network().send(healthy.id(), MessageKind.SYNC_RESPONSE, new byte[1_000_000]))
+                .isTrue();
+
+        await("the answer", () -> healthy.listener().messages().size() == 1);
+        assertThat(healthy.listener().disconnected()).isEmpty();
+    }
+
     @Test
     void aPeerThatStopsReadingIsShedAfterAWhile() throws Exception {
         TestNode node =
@@ -216,6 +245,10 @@ class SlowPeerTest extends TransportTestBase {
         peer.readGoodbye();
         await("the end", () -> node.listener().disconnected().size() == 1);
         assertThat(node.listener().disconnected().get(0).reason()).contains("TOO_SLOW");
+    }
+
+    private static long queuedForAll(TestNode node) {
+        return node.network().peers().stream().mapToLong(PeerInfo::queuedBytes).sum();
     }
 
     private static long queued(TestNode node) {
