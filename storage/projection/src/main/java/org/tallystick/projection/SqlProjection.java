@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -63,12 +65,20 @@ public final class SqlProjection implements Projection {
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
-    private final WriterTurns turns; // shared by the tenants that are made from one projection
+    private final SharedTurns turns; // shared by the tenants that are made from one projection
     private volatile Ledger ledger;
     private volatile Follower follower;
 
+    /** The connections of all tenants together stay well below the 100 that PostgreSQL allows by default. */
+    private static final class SharedTurns {
+        private static final int MAX_LISTS = 32;
+
+        final WriterTurns writers = new WriterTurns();
+        final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
+    }
+
     private SqlProjection(
-            DataSource source, long crashes, String prefix, List<DerivedRows.Reference> derived, WriterTurns turns) {
+            DataSource source, long crashes, String prefix, List<DerivedRows.Reference> derived, SharedTurns turns) {
         this.crashes = crashes;
         this.turns = turns;
         this.derived = derived;
@@ -78,7 +88,7 @@ public final class SqlProjection implements Projection {
 
     /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, 0, DEFAULT_PREFIX, List.of(), new WriterTurns());
+        return new SqlProjection(source, 0, DEFAULT_PREFIX, List.of(), new SharedTurns());
     }
 
     /**
@@ -93,7 +103,7 @@ public final class SqlProjection implements Projection {
     public static SqlProjection embedded(Path directory) {
         requireH2();
         EmbeddedDatabase database = EmbeddedDatabase.in(directory);
-        return new SqlProjection(database.source(), database.crashes(), DEFAULT_PREFIX, List.of(), new WriterTurns());
+        return new SqlProjection(database.source(), database.crashes(), DEFAULT_PREFIX, List.of(), new SharedTurns());
     }
 
     /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
@@ -267,7 +277,7 @@ public final class SqlProjection implements Projection {
         }
         creations.add(0, this::createSchema);
         // Only tenants share turns: any other projection keeps its own for as long as it runs.
-        WriterTurns shared = source instanceof TenantSchema ? turns : new WriterTurns();
+        WriterTurns shared = source instanceof TenantSchema ? turns.writers : new WriterTurns();
         follower = new Follower(node, new Follower.Target(source, crashes, prefix, derived, creations, shared));
         ledger = node;
         follower.wake();
@@ -333,6 +343,29 @@ public final class SqlProjection implements Projection {
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
         }
+        if (!(source instanceof TenantSchema)) {
+            return read(table, selection);
+        }
+        awaitTurnOfList();
+        try {
+            return read(table, selection);
+        } finally {
+            turns.lists.release();
+        }
+    }
+
+    private void awaitTurnOfList() {
+        try {
+            if (!turns.lists.tryAcquire(LIST_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                throw new LedgerBusyException("too many lists of this host are being read");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerBusyException("the wait for the database was interrupted");
+        }
+    }
+
+    private RowPage read(SqlTable table, Selection selection) {
         try (Connection connection = source.getConnection();
                 SqlSession sql = new SqlSession(connection, prefix, LIST_TIMEOUT_MS)) {
             sql.limitLockWaits();

@@ -17,11 +17,16 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection.Selection;
 import org.tallystick.model.Hash;
 
 /** Several ledgers in one database. */
@@ -72,6 +77,50 @@ interface TenantsContract {
                                 "select lower(SCHEMA_NAME) from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) like 'ledger%'"))
                 .containsExactly("ledger_delft");
         Town.sql(database, "drop schema ledger_delft cascade");
+    }
+
+    @Test
+    default void theListsOfAllTenantsLeaveConnectionsToTheWriters(@TempDir Path directory) throws Exception {
+        DataSource direct = sourceOfTenants();
+        List<Thread> readers = new CopyOnWriteArrayList<>();
+        AtomicInteger connecting = new AtomicInteger();
+        CountDownLatch answers = new CountDownLatch(1);
+        SqlProjection all = SqlProjection.into(proxy(DataSource.class, (self, method, arguments) -> {
+            if (!readers.contains(Thread.currentThread())) {
+                return direct.getConnection();
+            }
+            connecting.incrementAndGet();
+            answers.await();
+            throw new SQLException("made for the test");
+        }));
+        List<SqlProjection> tenants = List.of(all.tenant("assen"), all.tenant("breda"));
+        Selection given = ProjectionContract.given("amount", /* descending= */ false, Optional.empty());
+        Hash chain;
+        try (Ledger ledger = Town.node(directory).open();
+                SqlProjection assen = tenants.get(0);
+                SqlProjection breda = tenants.get(1)) {
+            chain = ledger.chainId();
+            call(ledger, grant(1, 100, "a grant"));
+            tenants.forEach(tenant -> tenant.start(ledger));
+            await().atMost(PATIENCE)
+                    .until(() -> assen.lag().blocks() == 0 && breda.lag().blocks() == 0);
+            for (int i = 0; i < 50; i++) {
+                SqlProjection tenant = tenants.get(i % 2);
+                readers.add(new Thread(new FutureTask<>(() -> tenant.list(given))));
+            }
+            readers.forEach(Thread::start);
+
+            await().atMost(PATIENCE)
+                    .until(() -> connecting.get() >= 32
+                            && readers.stream().noneMatch(reader -> reader.getState() == Thread.State.RUNNABLE));
+            assertThat(connecting).hasValue(32);
+        } finally {
+            answers.countDown();
+            for (Thread reader : readers) {
+                reader.join();
+            }
+        }
+        tenants.forEach(tenant -> tenant.dropSchema(chain));
     }
 
     @Test
