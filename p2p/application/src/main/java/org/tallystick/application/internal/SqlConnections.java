@@ -20,12 +20,13 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Runs SQL in transactions. The database, or its pool, also serves the projection, the host and other tenants. So lists take turns on
- * a few connections, and idle ones are kept only until {@link #closeIdle}. Safe for use by several threads.
+ * Runs SQL in transactions. The database, or its pool, also serves the projection, the host and other tenants. So lists and lookups
+ * take turns on a few connections, and idle ones are kept only until {@link #closeIdle}. Safe for use by several threads.
  */
 final class SqlConnections implements AutoCloseable {
     private static final int MAX_IDLE = 4;
     private static final int MAX_LISTS = 4;
+    private static final int MAX_READS = 4;
     private static final int QUERY_TIMEOUT_SECONDS = 30;
 
     /** A database that the network has cut off never answers. Longer than a query, and than emptying a large index. */
@@ -43,6 +44,7 @@ final class SqlConnections implements AutoCloseable {
     private final DataSource source;
     private final Object definitions = new Object();
     private final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
+    private final Semaphore reads = new Semaphore(MAX_READS, /* fair= */ true);
     private final Deque<Borrowed> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
@@ -55,29 +57,33 @@ final class SqlConnections implements AutoCloseable {
         return run(work, true);
     }
 
-    /** Rolls the work back, so it changes nothing whatever its SQL says. */
-    <T> T read(Work<T> work) throws SQLException {
-        return run(work, false);
-    }
-
     /**
-     * As {@link #read}, for SQL that may be slow. It waits for its turn, while the index of dossiers does not.
+     * Rolls the work back, so it changes nothing whatever its SQL says. The work must not read again.
      *
      * @throws LedgerBusyException if no turn comes in the time of one query
      */
+    <T> T read(Work<T> work) throws SQLException {
+        return inTurn(reads, work);
+    }
+
+    /** As {@link #read}, for SQL that may be slow. It has turns of its own, so the index of dossiers does not wait for it. */
     <T> T list(Work<T> work) throws SQLException {
+        return inTurn(lists, work);
+    }
+
+    private <T> T inTurn(Semaphore turns, Work<T> work) throws SQLException {
         try {
-            if (!lists.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new LedgerBusyException("too many lists are being read");
+            if (!turns.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new LedgerBusyException("too many queries wait for the database");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LedgerBusyException("the application is closing");
         }
         try {
-            return read(work);
+            return run(work, false);
         } finally {
-            lists.release();
+            turns.release();
         }
     }
 

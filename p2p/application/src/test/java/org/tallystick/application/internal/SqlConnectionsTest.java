@@ -9,14 +9,19 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.KitFixture;
 
 /** Before a pool that restores nothing. */
 class SqlConnectionsTest {
     private static final int POOLS_TIMEOUT = 7;
 
-    private final List<Pooled> handedOut = new ArrayList<>();
+    private final List<Pooled> handedOut = new CopyOnWriteArrayList<>();
     private final SqlConnections database = new SqlConnections(stub(DataSource.class, (self, method, given) -> {
         Pooled pooled = new Pooled();
         handedOut.add(pooled);
@@ -65,6 +70,27 @@ class SqlConnectionsTest {
             assertThat(pooled.timeout).isEqualTo(POOLS_TIMEOUT);
             assertThat(pooled.autoCommit).isEqualTo(true);
         });
+    }
+
+    @Test
+    void theLookupsOfManyWorkersTakeFewConnections() throws InterruptedException {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        List<Thread> workers = Stream.generate(
+                        () -> new Thread(new FutureTask<>(() -> database.read(connection -> answer.join()))))
+                .limit(24)
+                .toList();
+        workers.forEach(Thread::start);
+        KitFixture.await(
+                "the workers",
+                () -> handedOut.size() >= 4
+                        && workers.stream().noneMatch(worker -> worker.getState() == Thread.State.RUNNABLE));
+
+        answer.complete(true);
+        for (Thread worker : workers) {
+            worker.join();
+        }
+
+        assertThat(handedOut).hasSize(4);
     }
 
     @Test
